@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param place where a path is without the links on the way to it; all else is its own place
  * @param description in few words, such as {@code 0644 → 0600}; several things in a line each
  * @param difference the text before and after, where a user wants to see it line by line
- * @param disrupts whether clients of the host can notice; the module's guard is asked right before
+ * @param disrupts whether clients of the host can notice; guards are asked right before. What it
+ *     interrupts is declared by {@link Disruption} effects
  * @param steps what is done, in this order; where it disrupts, the first one is the script that
  *     interrupts, and {@link Module#act} runs it as it stands here
  * @param effects what the steps do, for the predictions of later tasks
@@ -64,6 +65,19 @@ public record Act(
     public Act having(List<? extends Effect> known) {
         return new Act(
                 kind, subject, place, description, difference, disrupts, steps, List.copyOf(known));
+    }
+
+    /** Returns this act with more effects; it {@link #disrupts} if one is a {@link Disruption}. */
+    public Act declaring(List<? extends Effect> more) {
+        return new Act(
+                kind,
+                subject,
+                place,
+                description,
+                difference,
+                disrupts || more.stream().anyMatch(Disruption.class::isInstance),
+                steps,
+                Stream.<Effect>concat(effects.stream(), more.stream()).toList());
     }
 
     /** Its effects of one type, in their order. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The work of a task, as four operations that are told apart by what they may do.
@@ -150,17 +151,28 @@ public interface Module<A extends Record, S> {
     record Message(Value value, int verbosity) {}
 
     /**
-     * Says whether a disruption may happen now. Asked right before each act that {@link
-     * Act#disrupts}; looks at the live state, never at what was seen earlier. Every module with
-     * such acts has a guard of its own: there is none that fits them all. Its yes is good for
+     * The module's own check of whether a disruption may happen now, in addition to the service
+     * guards. Called right before each act that {@link Act#disrupts}, also in a play with {@code
+     * allow_outage}; queries the live state, never what was seen earlier. Its yes is good for
      * seconds, counted by the host's own uptime: the first step of the act is refused there when it
      * comes later, and the guard is asked again. It changes nothing: where the module could do
      * something about its no, the verdict names that act, and {@link #act} is asked to do it.
      */
     default GuardVerdict guard(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {
-        throw new IllegalStateException(
-                spec().name() + " has no guard for: " + act.subject() + " " + act.description());
+        if (act.effects(Disruption.class).findAny().isEmpty()) {
+            throw new IllegalStateException(
+                    spec().name() + " has no guard and declares no disruption for: " + act.line());
+        }
+        return new GuardVerdict.Allowed(ModuleCall.nothing());
+    }
+
+    /**
+     * Whether a task with these arguments may declare a {@link Disruption}. Used to put the leader
+     * last when the plan cannot evaluate the task yet.
+     */
+    default boolean mayDisrupt(Set<String> argumentNames) {
+        return false;
     }
 
     /**

@@ -77,6 +77,22 @@ public final class PlanJson {
         list(node, "hosts", play.hosts());
         ArrayNode tasks = node.putArray("tasks");
         play.tasks().forEach(t -> tasks.add(task(t)));
+        if (play.allowsOutage()) {
+            node.put("allow_outage", true);
+        }
+        if (!play.clusters().isEmpty()) {
+            ArrayNode clusters = node.putArray("clusters");
+            play.clusters().forEach(c -> clusters.add(cluster(c)));
+        }
+        return node;
+    }
+
+    private ObjectNode cluster(GuardedCluster cluster) {
+        ObjectNode node = JSON.objectNode().put("service", cluster.service());
+        cluster.id().ifPresent(id -> node.put("id", id));
+        list(node, "hosts", cluster.hosts());
+        cluster.leader().ifPresent(leader -> node.put("leader", leader));
+        list(node, "warnings", cluster.warnings());
         return node;
     }
 
@@ -182,7 +198,18 @@ public final class PlanJson {
                 text(node, "policy"),
                 node.path("rolls").asBoolean(),
                 words(node.path("hosts")),
-                each(node.path("tasks"), PlanJson::readTask));
+                each(node.path("tasks"), PlanJson::readTask),
+                node.path("allow_outage").asBoolean(),
+                each(node.path("clusters"), PlanJson::readCluster));
+    }
+
+    private static GuardedCluster readCluster(JsonNode node) {
+        return new GuardedCluster(
+                text(node, "service"),
+                Optional.ofNullable(node.path("id").textValue()),
+                words(node.path("hosts")),
+                Optional.ofNullable(node.path("leader").textValue()),
+                words(node.path("warnings")));
     }
 
     private static TaskPlan readTask(JsonNode node) {

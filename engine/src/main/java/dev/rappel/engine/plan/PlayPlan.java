@@ -11,6 +11,8 @@ import java.util.List;
  * @param rolls whether hosts go one batch after the other
  * @param hosts those that take part, in the order in which they would go now
  * @param tasks in order
+ * @param allowsOutage whether the play has {@code allow_outage}, which turns service guards off
+ * @param clusters the clusters whose members the play interrupts
  */
 public record PlayPlan(
         int number,
@@ -18,9 +20,23 @@ public record PlayPlan(
         String policy,
         boolean rolls,
         List<String> hosts,
-        List<TaskPlan> tasks) {
+        List<TaskPlan> tasks,
+        boolean allowsOutage,
+        List<GuardedCluster> clusters) {
     public PlayPlan {
         hosts = List.copyOf(hosts);
         tasks = List.copyOf(tasks);
+        clusters = List.copyOf(clusters);
+    }
+
+    /** A play that interrupts no member of a cluster. */
+    public PlayPlan(
+            int number,
+            String title,
+            String policy,
+            boolean rolls,
+            List<String> hosts,
+            List<TaskPlan> tasks) {
+        this(number, title, policy, rolls, hosts, tasks, false, List.of());
     }
 }

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param tags of the play itself; its tasks have them too
  * @param ignoreUnreachable whether it goes on without hosts that cannot be reached when a plan is
  *     made
+ * @param allowOutage whether it may interrupt services without asking their guards
  * @param ifStopped what its author tells whoever stands before a run that stopped in this play with
  *     something changed, and how to go on from there
  * @param tasks those that the tags select, in order
@@ -33,6 +34,7 @@ public record Play(
         Strategy strategy,
         Set<String> tags,
         boolean ignoreUnreachable,
+        boolean allowOutage,
         Optional<String> ifStopped,
         List<Task> tasks,
         SourceSpan span) {
@@ -54,6 +56,7 @@ public record Play(
                 strategy,
                 tags,
                 ignoreUnreachable,
+                allowOutage,
                 ifStopped,
                 tasks,
                 span);

@@ -39,6 +39,7 @@ final class PlayReader {
                     "serial",
                     "gather_facts",
                     "ignore_unreachable",
+                    "allow_outage",
                     "tags",
                     "secrets",
                     "if_stopped",
@@ -192,6 +193,9 @@ final class PlayReader {
                                 strategy.guardedBy(guard),
                                 tags,
                                 node.entry("ignore_unreachable")
+                                        .flatMap(e -> words.flag(e.value()))
+                                        .orElse(false),
+                                node.entry("allow_outage")
                                         .flatMap(e -> words.flag(e.value()))
                                         .orElse(false),
                                 node.entry("if_stopped").flatMap(e -> words.text(e.value())),

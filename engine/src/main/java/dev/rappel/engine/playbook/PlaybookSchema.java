@@ -55,6 +55,9 @@ public final class PlaybookSchema {
                     Map.entry(
                             "ignore_unreachable",
                             new Keyword(FLAG, "Leave out hosts that cannot be reached.")),
+                    Map.entry(
+                            "allow_outage",
+                            new Keyword(FLAG, "Interrupt services without asking their guards.")),
                     Map.entry("tags", TAGS),
                     Map.entry(
                             "secrets",

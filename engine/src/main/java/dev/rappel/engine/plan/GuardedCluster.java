@@ -1,0 +1,25 @@
+package dev.rappel.engine.plan;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster whose members a play interrupts, as its service guard saw it during planning.
+ *
+ * @param service the guard's name for the service
+ * @param id the cluster's identity; empty if the guard could not query it
+ * @param hosts the hosts whose members are interrupted, in the expected order
+ * @param leader the host among them that leads the cluster
+ * @param warnings what the operator must know before approving
+ */
+public record GuardedCluster(
+        String service,
+        Optional<String> id,
+        List<String> hosts,
+        Optional<String> leader,
+        List<String> warnings) {
+    public GuardedCluster {
+        hosts = List.copyOf(hosts);
+        warnings = List.copyOf(warnings);
+    }
+}
