@@ -3,7 +3,7 @@ package dev.rappel.modules.host;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
-import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -44,7 +44,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                             started everything that belongs to it, and the services and mounts that were there \
                             before are there again; units that had failed before do not count. A service that \
                             runs although it is not enabled is named in the plan, as it will not come back. \
-                            Nothing here knows whom the host serves: for members of etcd there is `etcd.reboot`.\
+                            Service guards are asked first. For a member of etcd, `etcd.reboot` also checks that \
+                            the member will start with what is on its disk.\
                             """,
                             """
                             - name: Boot the new kernel
@@ -126,17 +127,22 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
         List<String> manual = state.manual();
         acts.add(
                 new Act(
-                        Act.Kind.INTERRUPT,
-                        "host",
-                        manual.isEmpty()
-                                ? "reboot"
-                                : "reboot; not enabled, so stopped afterwards: "
-                                        + String.join(", ", manual),
-                        Optional.empty(),
-                        true,
-                        List.of(
-                                ScriptFactory.step(
-                                        "systemctl reboot --message=\"$1\"", args.msg()))));
+                                Act.Kind.INTERRUPT,
+                                "host",
+                                manual.isEmpty()
+                                        ? "reboot"
+                                        : "reboot; not enabled, so stopped afterwards: "
+                                                + String.join(", ", manual),
+                                Optional.empty(),
+                                true,
+                                List.of(
+                                        ScriptFactory.step(
+                                                "systemctl reboot --message=\"$1\"", args.msg())))
+                        .declaring(
+                                List.of(
+                                        new Disruption(
+                                                new Disruption.WholeHost(),
+                                                Disruption.Extent.TEMPORARY))));
         return new Change.Some<>(acts, state, Set.of(REBOOTED, "elapsed"));
     }
 
@@ -181,9 +187,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                 .fields();
     }
 
-    /** Nothing here knows whom a host serves: whether it may be away, the playbook decides. */
     @Override
-    public GuardVerdict guard(HostAccess host, ModuleCall<RebootArguments> call, Act act) {
-        return new GuardVerdict.Allowed(ModuleCall.nothing());
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
     }
 }

@@ -2,7 +2,6 @@ package dev.rappel.modules.systemd;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -241,12 +240,9 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 .fields();
     }
 
-    /**
-     * Nothing here knows whom a unit serves: whether it may be interrupted, the playbook decides.
-     */
     @Override
-    public GuardVerdict guard(HostAccess host, ModuleCall<SystemdArguments> call, Act act) {
-        return new GuardVerdict.Allowed(ModuleCall.nothing());
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return argumentNames.contains("state");
     }
 
     /** The fields of the result that only the host can tell once the unit has been started. */

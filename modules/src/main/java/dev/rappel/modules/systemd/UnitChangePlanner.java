@@ -2,8 +2,10 @@ package dev.rappel.modules.systemd;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -165,11 +167,14 @@ final class UnitChangePlanner {
             }
         }
         if (restart) {
-            acts.add(disrupting(state, UnitAction.RESTART));
+            acts.add(disrupting(state, UnitAction.RESTART, Disruption.Extent.TEMPORARY));
         } else if (start) {
-            acts.add(act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ASK));
+            acts.add(
+                    act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ASK)
+                            .declaring(
+                                    List.of(new ServiceStart(new Disruption.Unit(state.unit())))));
         } else if (stops) {
-            acts.add(disrupting(state, UnitAction.STOP));
+            acts.add(disrupting(state, UnitAction.STOP, Disruption.Extent.LASTING));
         }
         if (masks) {
             acts.add(file(state, UnitAction.MASK));
@@ -281,7 +286,7 @@ final class UnitChangePlanner {
                 .having(List.of(verb));
     }
 
-    private static Act disrupting(UnitState state, UnitAction verb) {
+    private static Act disrupting(UnitState state, UnitAction verb, Disruption.Extent extent) {
         return new Act(
                         Act.Kind.INTERRUPT,
                         state.unit(),
@@ -293,7 +298,7 @@ final class UnitChangePlanner {
                                         UnitScripts.ASK,
                                         new Value.Text(state.unit()),
                                         new Value.Text(verb.word()))))
-                .having(List.of(verb));
+                .having(List.of(verb, new Disruption(new Disruption.Unit(state.unit()), extent)));
     }
 
     static Step run(String script, Value... parameters) {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.LocalHost;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.PlannedLink;
 import java.time.Duration;
@@ -100,11 +100,18 @@ final class UnitActsTest {
     }
 
     @Test
-    void a_restart_may_happen_whenever_the_playbook_says_so() {
+    void acts_declare_what_they_interrupt_and_start() {
+        Disruption.Unit app = new Disruption.Unit("app.service");
         Act restart = change(unit("active", "enabled", true), RUNS).acts().getFirst();
-        assertThat(restart.disrupts()).isTrue();
-        assertThat(module.guard(new LocalHost(), RUNS, restart))
-                .isInstanceOf(GuardVerdict.Allowed.class);
+        Act stop = change(unit("active", "disabled", false), RESTS).acts().getFirst();
+        Act start = change(unit("inactive", "enabled", false), RUNS).acts().getFirst();
+
+        assertThat(restart.effects(Disruption.class))
+                .containsExactly(new Disruption(app, Disruption.Extent.TEMPORARY));
+        assertThat(stop.effects(Disruption.class))
+                .containsExactly(new Disruption(app, Disruption.Extent.LASTING));
+        assertThat(start.effects(ServiceStart.class)).containsExactly(new ServiceStart(app));
+        assertThat(start.disrupts()).isFalse();
     }
 
     @Test

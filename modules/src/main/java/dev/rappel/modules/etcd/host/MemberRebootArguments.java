@@ -5,6 +5,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.WithMemberAccess;
 import dev.rappel.modules.host.RebootArguments;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,7 +24,8 @@ public record MemberRebootArguments(
                                 + " has them. Where it is not given: those that there were right before.")
                 @ExampleValue("\"{{health.alarms}}\"")
                 Optional<String> alarms,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements WithMemberAccess {
 
     /** The same for the member alone, which a reboot restarts whether anything differs or not. */
     MemberRestartArguments start() {

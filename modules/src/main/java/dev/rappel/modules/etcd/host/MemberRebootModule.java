@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -160,7 +161,7 @@ public final class MemberRebootModule
             case Change.Some<RestartNeed> starts -> {
                 PlannedMemberStart effect = PlannedMemberStart.of(starts.acts().getFirst());
                 yield new Change.Some<>(
-                        some.acts().stream().map(act -> act.having(List.of(effect))).toList(),
+                        some.acts().stream().map(act -> act.declaring(List.of(effect))).toList(),
                         new State(some.promised(), starts.promised(), state.loss()),
                         some.unknown());
             }
@@ -210,5 +211,10 @@ public final class MemberRebootModule
     public GuardVerdict guardUndo(
             HostAccess host, ModuleCall<MemberRebootArguments> call, Act act) {
         return new GuardVerdict.Allowed(ModuleCall.nothing());
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
     }
 }

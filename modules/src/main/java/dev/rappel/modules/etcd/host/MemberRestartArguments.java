@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.WithMemberAccess;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +45,8 @@ public record MemberRestartArguments(
                                 + " before.")
                 @ExampleValue("\"{{health.alarms}}\"")
                 Optional<String> alarms,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements WithMemberAccess {
     /** Tells the alarms that there may be from others; empty where none were named. */
     Optional<Predicate<MemberAlarm>> known() {
         return alarms.map(told -> List.of(told.split(",", -1)))

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -9,6 +10,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import net.schmizz.sshj.common.Message;
 
 /**
  * Starts or restarts a member whose program or configuration has changed, and waits until it
@@ -148,6 +151,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             OtherEtcdInstances other = member.elsewhere();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
+        Disruption.Target target = member.supervisor().target(member);
         Act act =
                 new Act(
                                 runs ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
@@ -174,8 +178,11 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                                                         ::version),
                                                 member.process()
                                                         .flatMap(
-                                                                RollbackCompatibilityCheck
-                                                                        ::reads))));
+                                                                RollbackCompatibilityCheck::reads)),
+                                        runs
+                                                ? new Disruption(
+                                                        target, Disruption.Extent.TEMPORARY)
+                                                : new ServiceStart(target)));
         return new Change.Some<>(
                 List.of(act),
                 new RestartNeed(member, false, false, Optional.empty()),
@@ -434,5 +441,10 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                             start.reads().get());
         }
         return refusal.isPresent() ? refusal.get() : QuorumGuard.back(host, connections(call));
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.host;
 
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
@@ -49,6 +50,11 @@ final class StaticPod implements Supervisor {
         return Optional.of(member.property("ApiServer"))
                 .filter(state -> state.equals("runs") || state.equals("down"))
                 .map("runs"::equals);
+    }
+
+    @Override
+    public Disruption.Target target(DiscoveredMember member) {
+        return new Disruption.Container("etcd");
     }
 
     @Override

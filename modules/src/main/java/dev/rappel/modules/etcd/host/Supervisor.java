@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.host;
 
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.Optional;
 interface Supervisor {
     /** The reason why it runs no such member, or cannot change it now. */
     Optional<HostProblem> refusal(DiscoveredMember member);
+
+    /** What an act interrupts when it stops the member. */
+    Disruption.Target target(DiscoveredMember member);
 
     /** Starts the member with what is on the disk, or restarts it, and waits until it has begun. */
     Step start(DiscoveredMember member, MemberTimeouts limits);

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.host;
 
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.VersionNumber;
@@ -25,6 +26,11 @@ final class SystemdUnit implements Supervisor {
                             "run `systemctl unmask " + member.unit() + "`"));
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Disruption.Target target(DiscoveredMember member) {
+        return new Disruption.Unit(member.unit());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.WithMemberAccess;
 import java.time.Duration;
 
 /** Arguments of {@code etcd.defrag}. */
@@ -23,7 +24,8 @@ public record DefragArguments(
                 @DefaultValue("10m")
                 @ExampleValue("30m")
                 Duration timeout,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements WithMemberAccess {
     /** The variable for how long it takes to make room, which depends on the data. */
     static final String TIMEOUT = "etcd_defrag_timeout";
 }

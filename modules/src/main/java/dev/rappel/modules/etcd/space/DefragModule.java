@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.space;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -147,12 +148,17 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
         }
         Act act =
                 new Act(
-                        Act.Kind.INTERRUPT,
-                        "database",
-                        "written anew without its unused space",
-                        Optional.empty(),
-                        true,
-                        List.of());
+                                Act.Kind.INTERRUPT,
+                                "database",
+                                "written anew without its unused space",
+                                Optional.empty(),
+                                true,
+                                List.of())
+                        .declaring(
+                                List.of(
+                                        new Disruption(
+                                                new Disruption.Unit(call.args().access().unit()),
+                                                Disruption.Extent.TEMPORARY)));
         return new Change.Some<>(List.of(act), state, Set.of("size", "unused"));
     }
 
@@ -204,5 +210,10 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     @Override
     public Value.Fields result(State state, ModuleCall<DefragArguments> call) {
         return new ResultBuilder().put("size", state.size).put("unused", state.unused).fields();
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
     }
 }
