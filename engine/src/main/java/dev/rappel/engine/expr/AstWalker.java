@@ -16,7 +16,7 @@ final class AstWalker {
         children(node).forEach(child -> each(child, action));
     }
 
-    private static List<CelExpr> children(CelExpr node) {
+    static List<CelExpr> children(CelExpr node) {
         return switch (node.exprKind().getKind()) {
             case SELECT -> List.of(node.select().operand());
             case CALL -> {

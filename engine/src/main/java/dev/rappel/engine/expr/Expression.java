@@ -27,6 +27,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A CEL expression that has been checked: every name in it is declared, its types fit, and it gives
@@ -118,6 +119,16 @@ public final class Expression {
             }
         }
         return read;
+    }
+
+    /**
+     * Whether it reads a field of a name, or of an element of one of the name's lists.
+     *
+     * @param path the fields below the name, with {@code *} for any element of a list
+     */
+    public boolean selects(String name, String... path) {
+        List<String> wanted = Stream.concat(Stream.of(name), Stream.of(path)).toList();
+        return names.containsKey(name) && SelectedPaths.of(root).contains(wanted);
     }
 
     private static void follow(

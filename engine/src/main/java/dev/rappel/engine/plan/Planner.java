@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Makes a plan: observes every host for every task, without changing anything, and lets each task
@@ -201,13 +200,9 @@ public final class Planner {
     /** Whether it asks {@code name.changed}, or that of some of a loop's {@code name.results}. */
     private static boolean asksForChange(Task task, String name) {
         return task.conditions().stream()
-                .filter(condition -> condition.names().contains(name))
                 .anyMatch(condition ->
-                        Pattern.compile(
-                                        "\\b%s\\.(results\\b[^&|]*\\.)?changed\\b"
-                                                .formatted(Pattern.quote(name)))
-                                .matcher(condition.text())
-                                .find());
+                        condition.selects(name, "changed")
+                                || condition.selects(name, "results", "*", "changed"));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -239,5 +240,30 @@ final class ExpressionTest {
     private static String code(EvaluationResult outcome) {
         assertThat(outcome).isInstanceOf(EvaluationResult.Failed.class);
         return ((EvaluationResult.Failed) outcome).diagnostic().code().id();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "answer.changed                                   ; answer.changed  ; true",
+                "ports['client'] == 1                             ; ports.client    ; true",
+                "(answer) . changed == true                       ; answer.changed  ; true",
+                "name == 'answer.changed' && answer.code == 1     ; answer.changed  ; false",
+                "answer.changed_at == 1                           ; answer.changed  ; false",
+                "answer.answer.changed == true                    ; answer.changed  ; false",
+                "members[0].ready                                 ; members.*.ready ; true",
+                "members.exists(m, count > 1 && m.ready)          ; members.*.ready ; true",
+                "members.filter(m, count > 1).all(n, n.ready)     ; members.*.ready ; true",
+                "members.size() > 1 ? answer.ready == 1 : false   ; members.*.ready ; false",
+                "members.exists(answer, answer.ready)             ; answer.ready    ; false",
+            })
+    void finds_the_fields_that_it_selects(String text, String path, boolean selects) {
+        String[] steps = path.split("\\.", -1);
+        assertThat(
+                        Samples.expression(text)
+                                .selects(steps[0], Arrays.copyOfRange(steps, 1, steps.length)))
+                .isEqualTo(selects);
     }
 }
