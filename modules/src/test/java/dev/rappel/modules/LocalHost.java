@@ -3,6 +3,7 @@ package dev.rappel.modules;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Upload;
@@ -10,6 +11,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
@@ -133,6 +135,10 @@ public class LocalHost implements HostAccess {
             return SocketChannel.open(new InetSocketAddress(address, port));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot connect to port " + port)
+                    .reason(
+                            e instanceof ConnectException
+                                    ? PortReason.CONNECTION_REFUSED
+                                    : Failure.Reason.UNKNOWN)
                     .why(String.valueOf(e.getMessage()));
         }
     }

@@ -22,15 +22,16 @@ record ConnectFailureExplainer(
     /** The name of the password among the login methods that were tried. */
     static final String PASSWORD = "the password";
 
-    private Failure failure() {
+    private Failure failure(SshReason reason) {
         return Failure.of(
-                Failure.Kind.UNREACHABLE,
-                "cannot connect to "
-                        + name
-                        + " ("
-                        + settings.where()
-                        + jump.map(j -> ", through " + j).orElse("")
-                        + ")");
+                        Failure.Kind.UNREACHABLE,
+                        "cannot connect to "
+                                + name
+                                + " ("
+                                + settings.where()
+                                + jump.map(j -> ", through " + j).orElse("")
+                                + ")")
+                .reason(reason);
     }
 
     /** A command that shows the same with OpenSSH. */
@@ -62,14 +63,14 @@ record ConnectFailureExplainer(
 
     /** The ssh configuration names a way that is not followed. */
     Failure notFollowed(String way) {
-        return failure()
+        return failure(SshReason.CONFIGURATION)
                 .why("the ssh configuration needs something that is not supported: " + way)
                 .help("use ProxyJump, or a ProxyCommand without ProxyUseFdpass");
     }
 
     /** The command that is to lead there did not. */
     Failure proxyCommand(String command, List<String> complaints) {
-        return failure()
+        return failure(SshReason.NO_ROUTE)
                 .why(
                         "the command that leads there failed: "
                                 + command
@@ -85,7 +86,7 @@ record ConnectFailureExplainer(
                     case IPV4 -> "IPv4 ";
                     case IPV6 -> "IPv6 ";
                 };
-        return failure()
+        return failure(SshReason.UNRESOLVED_NAME)
                 .why(
                         "the name "
                                 + settings.address()
@@ -101,7 +102,7 @@ record ConnectFailureExplainer(
 
     /** This machine does not have the address that the connection is to come from. */
     Failure noSource(String reason) {
-        return failure()
+        return failure(SshReason.CONFIGURATION)
                 .why(
                         "the ssh configuration names an address that this machine does not have: "
                                 + reason)
@@ -109,13 +110,13 @@ record ConnectFailureExplainer(
     }
 
     Failure refused() {
-        return failure()
+        return failure(SshReason.CONNECTION_REFUSED)
                 .why("connection refused: nothing listens on port " + settings.port() + " there")
                 .help("is sshd running, and is it this port (ansible_port)? Try: " + byHand());
     }
 
     Failure noAnswer(Duration limit) {
-        return failure()
+        return failure(SshReason.TIMEOUT)
                 .why(
                         "no answer within "
                                 + seconds(limit)
@@ -125,7 +126,7 @@ record ConnectFailureExplainer(
 
     Failure noRoute(String reason) {
         SourceAddress source = settings.source();
-        return failure()
+        return failure(SshReason.NO_ROUTE)
                 .why(source.equals(SourceAddress.ANY) ? reason : reason + " (" + source + ")")
                 .help(
                         "ip route get "
@@ -134,7 +135,7 @@ record ConnectFailureExplainer(
     }
 
     Failure silent(Duration limit) {
-        return failure()
+        return failure(SshReason.TIMEOUT)
                 .why(
                         "the port is open, but nothing was sent within "
                                 + seconds(limit)
@@ -143,7 +144,7 @@ record ConnectFailureExplainer(
     }
 
     Failure slowLogin(Duration limit) {
-        return failure()
+        return failure(SshReason.TIMEOUT)
                 .why("the login did not end within " + seconds(limit))
                 .help(
                         "is the agent waiting for a confirmation, or the host for a name server?"
@@ -155,34 +156,38 @@ record ConnectFailureExplainer(
     Failure closed(String words) {
         Failure failure =
                 words.isEmpty()
-                        ? failure().why("the other side closed the connection at once")
-                        : failure().why("the other side closed the connection: " + words);
+                        ? failure(SshReason.CONNECTION_CLOSED)
+                                .why("the other side closed the connection at once")
+                        : failure(SshReason.CONNECTION_CLOSED)
+                                .why("the other side closed the connection: " + words);
         return failure.help(
                 "sshd does so when too many log in at once (MaxStartups) or after failed logins"
                         + " (PerSourcePenalties): wait a minute; its journal says which");
     }
 
     Failure notSsh(String words) {
-        return failure()
+        return failure(SshReason.HANDSHAKE)
                 .why("what answers there is not SSH; it says: " + words)
                 .help("check port " + settings.port() + " (ansible_port)");
     }
 
     Failure handshake(String reason) {
         return AlgorithmMismatch.of(reason)
-                .map(no -> failure().why(no.why()).help(no.help()))
+                .map(no -> failure(SshReason.HANDSHAKE).why(no.why()).help(no.help()))
                 .orElseGet(() ->
-                        failure()
+                        failure(SshReason.HANDSHAKE)
                                 .why("the SSH handshake failed: " + reason)
                                 .help("try: " + byHand()));
     }
 
     Failure broke(String reason) {
-        return failure().why("the connection broke: " + reason).help("try: " + byHand());
+        return failure(SshReason.CONNECTION_CLOSED)
+                .why("the connection broke: " + reason)
+                .help("try: " + byHand());
     }
 
     Failure notThrough(String reason) {
-        return failure()
+        return failure(SshReason.NO_ROUTE)
                 .why(jump.orElse("the jump host") + " cannot reach it: " + reason)
                 .help(
                         reason.contains("prohibited")
@@ -207,8 +212,8 @@ record ConnectFailureExplainer(
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "cannot connect to " + name + " through its jump host " + jump)
-                .why(failure.getMessage() == null ? failure.what() : failure.getMessage())
-                .help(failure.help().startsWith(PASSWORD_HELP) ? LOG_IN_FIRST : failure.help())
+                .why(failure.getMessage())
+                .help(failure.is(SshReason.PASSWORD_REQUIRED) ? LOG_IN_FIRST : failure.help())
                 .evidence(failure.evidence())
                 .cause(failure);
     }
@@ -229,6 +234,7 @@ record ConnectFailureExplainer(
                                         + ": its jump host "
                                         + itself
                                         + " does not answer any more")
+                .reason(SshReason.TIMEOUT)
                 .why(itself + " answered earlier in this run: it hangs now, or the network is down")
                 .help("look at the console of " + itself + "; try: " + silent.byHand())
                 .cause(seen);
@@ -245,7 +251,7 @@ record ConnectFailureExplainer(
                         .filter(l -> Optional.of(l.type()).equals(shown.type()))
                         .findFirst()
                         .orElse(known.get(0));
-        return failure()
+        return failure(SshReason.HOST_KEY)
                 .why(
                         "its host key has changed: it shows "
                                 + shown.fingerprint()
@@ -278,7 +284,7 @@ record ConnectFailureExplainer(
      */
     Failure unknown(PublicKeyBlob shown, Optional<String> doubt) {
         List<Path> files = settings.knownHosts();
-        return failure()
+        return failure(SshReason.HOST_KEY)
                 .why(
                         "its host key is not known: no line for "
                                 + settings.knownAs().withPort()
@@ -322,14 +328,14 @@ record ConnectFailureExplainer(
 
     /** The failure for a host whose known keys could not be read. */
     Failure unchecked(Failure cause) {
-        return failure()
+        return failure(SshReason.HOST_KEY)
                 .why("its host key cannot be checked: " + cause.what() + "; " + cause.why())
                 .help("try: " + byHand())
                 .cause(cause);
     }
 
     Failure unreadable(Path revoked, Exception cause) {
-        return failure()
+        return failure(SshReason.HOST_KEY)
                 .why(
                         "RevokedHostKeys names "
                                 + revoked
@@ -343,7 +349,7 @@ record ConnectFailureExplainer(
      * @param by where it is listed
      */
     Failure revoked(PublicKeyBlob shown, String by) {
-        return failure()
+        return failure(SshReason.HOST_KEY)
                 .why("its host key " + shown.fingerprint() + " is revoked by " + by)
                 .help("give the host a new key; a revoked one is never accepted")
                 .evidence(List.of("shown: " + shown));
@@ -395,7 +401,10 @@ record ConnectFailureExplainer(
         boolean wantsPassword =
                 !tried.contains(PASSWORD)
                         && (partly || !(allowed.isEmpty() || allowed.contains("publickey")));
-        return failure()
+        return failure(
+                        late.isEmpty() && wantsPassword
+                                ? SshReason.PASSWORD_REQUIRED
+                                : SshReason.LOGIN_DENIED)
                 .why(why)
                 .help(
                         !late.isEmpty()

@@ -79,6 +79,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                                     + ": \""
                                     + target.address()
                                     + "\" is no address")
+                    .reason(SshReason.CONFIGURATION)
                     .help("set ansible_host");
         }
         return reader.read(
@@ -123,6 +124,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                             "cannot connect to "
                                     + target.name()
                                     + ": its jump hosts go round in a circle")
+                    .reason(SshReason.CONFIGURATION)
                     .why(String.join(" -> ", on) + " -> " + last.host())
                     .help("look for ProxyJump in the ssh configuration");
         }
@@ -141,7 +143,6 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                         target.timeout());
         List<JumpHost> before = chain.subList(0, chain.size() - 1);
         SshSettings settings;
-        Route route;
         try {
             settings = settings(hop);
             if (before.isEmpty()) {
@@ -156,15 +157,14 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                                 : List.of();
                 before = own;
             }
-            route =
-                    before.isEmpty()
-                            ? Route.of(settings)
-                            : through(target, settings, before, arguments, on, end);
         } catch (Failure e) {
-            throw e.getMessage() != null && e.getMessage().contains(target.name() + ":")
-                    ? e
-                    : ConnectFailureExplainer.jumpFailed(target.name(), last.host(), e);
+            throw ConnectFailureExplainer.jumpFailed(target.name(), last.host(), e);
         }
+        // A failure of an earlier hop already names the target and that hop.
+        Route route =
+                before.isEmpty()
+                        ? Route.of(settings)
+                        : through(target, settings, before, arguments, on, end);
         StringBuilder key = new StringBuilder(String.join(" ", words));
         for (JumpHost jump : before) {
             key.append('|').append(jump.key());

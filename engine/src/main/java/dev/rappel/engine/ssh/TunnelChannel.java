@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -49,10 +50,12 @@ final class TunnelChannel implements ByteChannel {
                                 Failure.Kind.REFUSED,
                                 "sshd on %s forbids connections to %s port %d"
                                         .formatted(connection.target().name(), address, port))
+                        .reason(PortReason.FORWARDING_FORBIDDEN)
                         .why(said)
                         .help("on the host: sshd -T | grep -i allowtcpforwarding must say yes");
             }
             throw failed(connection, address, port)
+                    .reason(reasonOf(said))
                     .why(
                             said.toLowerCase(java.util.Locale.ROOT).contains("open failed")
                                             || said.contains("Opening `direct-tcpip`")
@@ -69,8 +72,17 @@ final class TunnelChannel implements ByteChannel {
                 throw interrupted;
             }
             throw failed(connection, address, port)
+                    .reason(PortReason.TIMEOUT)
                     .why("no answer within " + deadline.toMillis() + " ms");
         }
+    }
+
+    /** Classifies what sshd or bash report: the {@code strerror} text of {@code connect(2)}. */
+    private static Failure.Reason reasonOf(String error) {
+        if (error.contains("Connection refused")) {
+            return PortReason.CONNECTION_REFUSED;
+        }
+        return error.contains("timed out") ? PortReason.TIMEOUT : Failure.Reason.UNKNOWN;
     }
 
     private static Channel dial(SshConnection connection, String address, int port)

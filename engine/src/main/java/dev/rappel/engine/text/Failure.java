@@ -1,5 +1,6 @@
 package dev.rappel.engine.text;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,21 @@ public final class Failure extends Exception {
         INTERRUPTED,
     }
 
+    /**
+     * Why something failed, for code to decide on. Each layer has an enum of its own reasons and
+     * assigns them where it first sees the error. The texts of a failure are for people only.
+     */
+    public interface Reason extends Serializable {
+        /** Nobody has classified the failure. It is never evidence for anything. */
+        Reason UNKNOWN = Unclassified.UNKNOWN;
+    }
+
+    private enum Unclassified implements Reason {
+        UNKNOWN
+    }
+
     private final Kind kind;
+    private final Reason reason;
     private final String what;
     private final String why;
     private final String help;
@@ -53,6 +68,7 @@ public final class Failure extends Exception {
 
     private Failure(
             Kind kind,
+            Reason reason,
             String what,
             String why,
             String help,
@@ -60,6 +76,7 @@ public final class Failure extends Exception {
             @Nullable Throwable cause) {
         super(why.isEmpty() ? what : what + ": " + why, cause);
         this.kind = kind;
+        this.reason = reason;
         this.what = what;
         this.why = why;
         this.help = help;
@@ -68,31 +85,45 @@ public final class Failure extends Exception {
 
     /** A failure of which only {@code what} is known so far; the methods below add the rest. */
     public static Failure of(Kind kind, String what) {
-        return new Failure(kind, what, "", "", List.of(), null);
+        return new Failure(kind, Reason.UNKNOWN, what, "", "", List.of(), null);
     }
 
     public Failure why(String why) {
-        return new Failure(kind, what, why, help, evidence, getCause());
+        return new Failure(kind, reason, what, why, help, evidence, getCause());
     }
 
     public Failure help(String help) {
-        return new Failure(kind, what, why, help, evidence, getCause());
+        return new Failure(kind, reason, what, why, help, evidence, getCause());
     }
 
     /** The lines that show it, oldest first; never a stack trace, never a secret. */
     public Failure evidence(List<String> evidence) {
-        return new Failure(kind, what, why, help, evidence, getCause());
+        return new Failure(kind, reason, what, why, help, evidence, getCause());
     }
 
+    /** Wraps a cause. A failure without a reason of its own takes that of the cause. */
     public Failure cause(Throwable cause) {
-        return new Failure(kind, what, why, help, evidence, cause);
+        Reason kept = is(Reason.UNKNOWN) && cause instanceof Failure inner ? inner.reason : reason;
+        return new Failure(kind, kept, what, why, help, evidence, cause);
+    }
+
+    public Failure reason(Reason reason) {
+        return new Failure(kind, reason, what, why, help, evidence, getCause());
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+
+    public boolean is(Reason expected) {
+        return reason.equals(expected);
     }
 
     public Kind kind() {
         return kind;
     }
 
-    /** The failure and its reason, in one line. */
+    /** {@link #what} and {@link #why} in one line. */
     @Override
     public String getMessage() {
         return why.isEmpty() ? what : what + ": " + why;
@@ -103,7 +134,7 @@ public final class Failure extends Exception {
         return what;
     }
 
-    /** The reason as far as it is known; empty where {@link #what} says it all. */
+    /** The explanation as far as it is known; empty where {@link #what} says it all. */
     public String why() {
         return why;
     }

@@ -30,6 +30,7 @@ public final class KnownSecrets {
     public Failure mask(Failure failure) {
         Failure masked =
                 Failure.of(failure.kind(), mask(failure.what()))
+                        .reason(failure.reason())
                         .why(mask(failure.why()))
                         .help(mask(failure.help()))
                         .evidence(failure.evidence().stream().map(this::mask).toList());

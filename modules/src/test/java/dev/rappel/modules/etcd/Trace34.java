@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.DataHash;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -101,7 +102,10 @@ public final class Trace34 {
                         });
         if (status.isEmpty()) {
             return new MemberReport.Silent(
-                    host, "etcd does not run on " + host, "see why: systemctl status etcd");
+                    host,
+                    MemberReason.NOT_RUNNING,
+                    "etcd does not run on " + host,
+                    "see why: systemctl status etcd");
         }
         return new MemberReport.Answered(
                 host,

@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
+import dev.rappel.modules.etcd.rpc.RpcReason;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,7 +86,7 @@ final class ProbeConnection {
             return answer;
         } catch (Failure e) {
             well = false;
-            if (e.kind() == Failure.Kind.REFUSED || e.why().startsWith("TLS")) {
+            if (e.kind() == Failure.Kind.REFUSED || e.is(RpcReason.TLS)) {
                 hangUp(rpc); // its token or certificate is one of before the member's restart
             }
             throw e;

@@ -27,6 +27,16 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
 
     static ClientCertificates of(HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
+        try {
+            return load(host, access, running);
+        } catch (Failure e) {
+            throw e.is(Failure.Reason.UNKNOWN) ? e.reason(MemberReason.TLS) : e;
+        }
+    }
+
+    private static ClientCertificates load(
+            HostAccess host, MemberAccess access, RunningMemberOptions running)
+            throws Failure, InterruptedException {
         Optional<EtcdClientTls.Own> own = own(host, access, running);
         if (access.cacert().isPresent()) {
             List<X509Certificate> given = here(access.cacert().get()).certificates();

@@ -108,14 +108,14 @@ public final class ClusterHealthCheck {
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
             a.readTrouble()
-                    .ifPresent(why ->
+                    .ifPresent(failed ->
                             found.add(
                                     new ClusterProblem(
                                             a.host(),
                                             (status.learner() ? "a read" : "a linearizable read")
                                                     + " through it failed: "
-                                                    + why,
-                                            wantsName(why)
+                                                    + failed.why(),
+                                            wantsName(failed)
                                                     ? AuthStatus.TELL_WHO
                                                     : state.seeJournal(a))));
             if (status.raftIndex() - status.raftApplied() > CLOSE) {
@@ -135,8 +135,8 @@ public final class ClusterHealthCheck {
      * Whether etcd refused a client without a name, or without the rights, where authentication is
      * on.
      */
-    private static boolean wantsName(String why) {
-        return why.contains("permission denied") || why.contains("user name is empty");
+    private static boolean wantsName(MemberReport.ReadFailure failed) {
+        return failed.reason() == MemberReason.LOGIN_NEEDED;
     }
 
     /** Then no read tells whether there is a quorum. */

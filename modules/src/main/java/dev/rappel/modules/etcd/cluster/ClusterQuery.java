@@ -109,7 +109,7 @@ public final class ClusterQuery {
             String version = rpc.clusterVersion();
             List<ListedMember> members = List.of();
             List<MemberAlarm> alarms = List.of();
-            Optional<String> trouble = Optional.empty();
+            Optional<MemberReport.ReadFailure> trouble = Optional.empty();
             try {
                 if (status.learner()) {
                     // Before it is promoted it answers nothing for the cluster, only for itself.
@@ -124,15 +124,17 @@ public final class ClusterQuery {
                     alarms = rpc.alarms();
                 }
             } catch (Failure e) {
-                trouble = Optional.of(e.why().isEmpty() ? e.what() : e.why());
+                trouble =
+                        Optional.of(
+                                new MemberReport.ReadFailure(
+                                        MemberReason.of(e),
+                                        e.why().isEmpty() ? e.what() : e.why()));
             }
             return new MemberReport.Answered(
                     host.name(), status, version, members, alarms, trouble);
         } catch (Failure e) {
             return new MemberReport.Silent(
-                    host.name(),
-                    e.why().isEmpty() ? e.what() : e.what() + ": " + e.why(),
-                    e.help());
+                    host.name(), MemberReason.of(e), e.getMessage(), e.help());
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
+import dev.rappel.modules.etcd.rpc.EtcdError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class MemberConnector {
         try {
             return connect(host, access, user);
         } catch (Failure refused) {
-            if (user.isEmpty() || !refused.why().contains("not supported for learner")) {
+            if (user.isEmpty() || !refused.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
                 throw refused;
             }
             return connect(host, access, letInElsewhere(host, connections, user.get(), refused));

@@ -25,7 +25,7 @@ public sealed interface MemberReport {
             String clusterVersion,
             List<ListedMember> members,
             List<MemberAlarm> alarms,
-            Optional<String> readTrouble)
+            Optional<ReadFailure> readTrouble)
             implements MemberReport {
         public Answered {
             members = List.copyOf(members);
@@ -44,5 +44,9 @@ public sealed interface MemberReport {
     }
 
     /** A member that did not answer. */
-    record Silent(String host, String why, String help) implements MemberReport {}
+    record Silent(String host, MemberReason reason, String why, String help)
+            implements MemberReport {}
+
+    /** A read that failed through a member that did report its status. */
+    record ReadFailure(MemberReason reason, String why) {}
 }

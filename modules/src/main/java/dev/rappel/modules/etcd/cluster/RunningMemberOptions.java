@@ -113,12 +113,17 @@ record RunningMemberOptions(
             // Its options are not known, and at the default address another cluster may answer.
             OtherEtcdInstances other = OtherEtcdInstances.parse(reply.out());
             throw Failure.of(Failure.Kind.FAILED, "the member cannot be found")
+                    .reason(
+                            reply.status() == 5
+                                    ? MemberReason.PROCESS_NOT_FOUND
+                                    : MemberReason.UNIT_NOT_FOUND)
                     .why(other.why(unit, reply.status() == 5))
                     .help(other.help());
         } else if (!reply.ok() || reply.err().contains("ermission denied")) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
                             "the configuration of etcd on " + host.name() + " cannot be read")
+                    .reason(MemberReason.NO_PERMISSION)
                     .why(reply.err().strip())
                     .help("run the task with `become: true`, or set etcd_endpoint");
         }
@@ -143,6 +148,7 @@ record RunningMemberOptions(
         Optional<String> reason = JournalExplainer.reason(journal);
         String see = "see why: systemctl status " + unit + StartLimitHelp.help(unit, journal);
         return Failure.of(Failure.Kind.FAILED, "etcd does not run on " + host)
+                .reason(MemberReason.NOT_RUNNING)
                 .why("the unit " + unit + " has no process" + reason.map(r -> ": " + r).orElse(""))
                 .help(
                         reason.isEmpty()

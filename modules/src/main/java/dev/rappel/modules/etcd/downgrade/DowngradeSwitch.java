@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.StatusPoller;
 import dev.rappel.modules.etcd.health.Poller;
 import dev.rappel.modules.etcd.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -143,7 +144,7 @@ final class DowngradeSwitch {
         try {
             rpc.downgrade(DowngradeAction.VALIDATE, target.toString(), ENABLE);
         } catch (Failure e) {
-            throw e.why().contains("invalid downgrade target version")
+            throw e.is(EtcdError.INVALID_DOWNGRADE_TARGET)
                     ? e.help(
                             "perhaps a downgrade was cancelled while some members ran "
                                     + target

@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.DataHash;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,7 +162,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
         try (EtcdClient rpc = MemberConnector.open(member, connections)) {
             return Optional.of(rpc.hash(revision, deadline));
         } catch (Failure e) {
-            if (e.why().contains("revision has been compacted")) {
+            if (e.is(EtcdError.COMPACTED)) {
                 return Optional.empty();
             }
             throw TimeLimitHelp.of(e, deadline, "etcd_hash_timeout");

@@ -8,11 +8,14 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.rpc.RpcReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -28,16 +31,16 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
     private static final Duration REMOVAL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** The messages of etcd for problems that pass by themselves (api/v3rpc/rpctypes/error.go). */
-    private static final List<String> PASSING =
-            List.of(
-                    "unhealthy cluster",
-                    "not enough started members",
-                    "in sync with leader",
-                    "no leader",
-                    "leader changed",
-                    "timed out",
-                    "no answer in time");
+    /** The errors that go away by themselves. */
+    private static final Set<Failure.Reason> TRANSIENT =
+            Set.of(
+                    EtcdError.UNHEALTHY_CLUSTER,
+                    EtcdError.NOT_ENOUGH_STARTED_MEMBERS,
+                    EtcdError.LEARNER_NOT_READY,
+                    EtcdError.NO_LEADER,
+                    EtcdError.LEADER_CHANGED,
+                    EtcdError.REQUEST_TIMED_OUT,
+                    RpcReason.TIMEOUT);
 
     /** One try. */
     interface Call {
@@ -64,7 +67,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
             } catch (Failure refused) {
                 Duration gone = Duration.ofNanos(System.nanoTime() - begin);
                 if (refused.kind() == Failure.Kind.UNREACHABLE
-                        || PASSING.stream().noneMatch(refused.why()::contains)
+                        || !TRANSIENT.contains(refused.reason())
                         || gone.compareTo(patience) > 0) {
                     throw refused;
                 }

@@ -5,8 +5,6 @@ import com.google.protobuf.Empty;
 import dev.rappel.engine.text.Failure;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 
 /** Whether authentication is on, found out without a user's name where possible. */
 final class AuthProbe {
@@ -26,7 +24,7 @@ final class AuthProbe {
                             Empty.getDefaultInstance());
             return MissingJetcdCalls.isAuthEnabled(answer) ? AuthStatus.ON : AuthStatus.OFF;
         } catch (Failure e) {
-            return code(e) == Status.Code.UNIMPLEMENTED ? byRead() : said(e);
+            return e.is(RpcReason.UNIMPLEMENTED) ? byRead() : said(e);
         }
     }
 
@@ -52,18 +50,9 @@ final class AuthProbe {
 
     /** A user is looked for, and not found, only where there must be one. */
     private static AuthStatus said(Failure failure) {
-        Status.Code code = code(failure);
-        return failure.why().contains("user name is empty")
-                        || failure.why().contains("user name not found")
-                        || code == Status.Code.PERMISSION_DENIED
-                        || code == Status.Code.UNAUTHENTICATED
-                ? AuthStatus.ON
-                : AuthStatus.UNKNOWN;
-    }
-
-    private static Status.Code code(Failure failure) {
-        return failure.getCause() instanceof StatusRuntimeException e
-                ? e.getStatus().getCode()
-                : Status.Code.UNKNOWN;
+        boolean rejected =
+                failure.is(RpcReason.ACCESS_DENIED)
+                        || (failure.reason() instanceof EtcdError error && error.isAuthRejection());
+        return rejected ? AuthStatus.ON : AuthStatus.UNKNOWN;
     }
 }

@@ -16,9 +16,9 @@ public enum DowngradeStatus {
      * since it was read, and falls only where none is.
      */
     static DowngradeStatus of(Failure refused) {
-        if (refused.why().contains("downgrade job in progress")) {
+        if (refused.is(EtcdError.DOWNGRADE_IN_PROGRESS)) {
             return ON;
         }
-        return refused.why().contains("invalid downgrade target version") ? OFF : UNKNOWN;
+        return refused.is(EtcdError.INVALID_DOWNGRADE_TARGET) ? OFF : UNKNOWN;
     }
 }

@@ -341,7 +341,7 @@ public final class EtcdClient implements AutoCloseable {
             var _ = ofKeys("read the revision " + revision, CALL, stub -> stub.range(request));
             return false;
         } catch (Failure refused) {
-            if (refused.why().contains("has been compacted")) {
+            if (refused.is(EtcdError.COMPACTED)) {
                 return true;
             }
             throw refused;

@@ -52,6 +52,7 @@ public record EtcdClientTls(List<X509Certificate> trusted, Optional<Own> own) {
             return builder.build();
         } catch (SSLException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot speak TLS with these certificates")
+                    .reason(RpcReason.TLS)
                     .why(String.valueOf(e.getMessage()))
                     .help("check that key and certificate belong together");
         }

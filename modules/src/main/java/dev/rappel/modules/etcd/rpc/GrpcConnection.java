@@ -182,10 +182,10 @@ final class GrpcConnection implements AutoCloseable {
                                             new Value.Text(
                                                     stub.authenticate(request).getToken()))));
         } catch (Failure e) {
-            if (e.why().contains("authentication is not enabled")) {
+            if (e.is(EtcdError.AUTH_NOT_ENABLED)) {
                 return Optional.empty();
             }
-            throw e.why().contains("invalid user ID or password") ? e.help(AuthStatus.TELL_WHO) : e;
+            throw e.is(EtcdError.AUTH_FAILED) ? e.help(AuthStatus.TELL_WHO) : e;
         }
     }
 

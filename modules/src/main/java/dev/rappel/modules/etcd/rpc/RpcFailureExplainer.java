@@ -3,12 +3,13 @@ package dev.rappel.modules.etcd.rpc;
 import dev.rappel.engine.text.Failure;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Turns the error of a call into a failure for people. */
+/** Turns the error of a call into a failure: a typed reason for code, and text for people. */
 final class RpcFailureExplainer {
     /** The beginning of Java's message for a certificate that is too old. */
     private static final String EXPIRED = "NotAfter:";
@@ -38,47 +39,73 @@ final class RpcFailureExplainer {
         Optional<Throwable> tls = tls(thrown);
         if (tls.isPresent()) {
             return Failure.of(Failure.Kind.FAILED, what)
+                    .reason(
+                            tls.get() instanceof SslHandshakeTimeoutException
+                                    ? RpcReason.TIMEOUT
+                                    : RpcReason.TLS)
                     .why("TLS: " + tlsReason(tls.get()))
                     .help(tlsHelp(tls.get()))
                     .cause(thrown);
         }
         String said = Optional.ofNullable(thrown.getStatus().getDescription()).orElse("");
+        Failure.Reason reason = reason(code, said);
+        Failure explained =
+                switch (code) {
+                    case DEADLINE_EXCEEDED ->
+                            Failure.of(Failure.Kind.FAILED, what)
+                                    .why("no answer in time")
+                                    .help(
+                                            "check whether the cluster has a leader, and the member's"
+                                                    + " journal")
+                                    .cause(thrown);
+                    case UNAVAILABLE ->
+                            Failure.of(Failure.Kind.FAILED, what)
+                                    .why(
+                                            said.isEmpty() || said.contains("io exception")
+                                                    ? "the connection ended" + underneath(thrown)
+                                                    : said)
+                                    .help(
+                                            endpoint.tls().isPresent()
+                                                    ? "check whether the member runs and accepts the"
+                                                            + " client's"
+                                                            + " certificate: its journal tells"
+                                                    : "check whether the member runs, and whether it"
+                                                            + " asks for TLS")
+                                    .cause(thrown);
+                    case UNAUTHENTICATED, PERMISSION_DENIED ->
+                            Failure.of(Failure.Kind.REFUSED, what)
+                                    .why(said)
+                                    .help(AuthStatus.TELL_WHO)
+                                    .cause(thrown);
+                    default -> {
+                        Failure failure =
+                                Failure.of(Failure.Kind.FAILED, what)
+                                        .why(said.isEmpty() ? word(code) : said)
+                                        .cause(thrown);
+                        yield reason.equals(EtcdError.USER_EMPTY)
+                                ? failure.help("authentication is on: " + AuthStatus.TELL_WHO)
+                                : failure;
+                    }
+                };
+        return explained.reason(reason);
+    }
+
+    private static Failure.Reason reason(Status.Code code, String description) {
+        Optional<EtcdError> error = EtcdError.parse(description);
+        if (error.isPresent()) {
+            return error.get();
+        }
         return switch (code) {
-            case DEADLINE_EXCEEDED ->
-                    Failure.of(Failure.Kind.FAILED, what)
-                            .why("no answer in time")
-                            .help(
-                                    "check whether the cluster has a leader, and the member's"
-                                            + " journal")
-                            .cause(thrown);
-            case UNAVAILABLE ->
-                    Failure.of(Failure.Kind.FAILED, what)
-                            .why(
-                                    said.isEmpty() || said.contains("io exception")
-                                            ? "the connection ended" + underneath(thrown)
-                                            : said)
-                            .help(
-                                    endpoint.tls().isPresent()
-                                            ? "check whether the member runs and accepts the"
-                                                    + " client's"
-                                                    + " certificate: its journal tells"
-                                            : "check whether the member runs, and whether it"
-                                                    + " asks for TLS")
-                            .cause(thrown);
-            case UNAUTHENTICATED, PERMISSION_DENIED ->
-                    Failure.of(Failure.Kind.REFUSED, what)
-                            .why(said)
-                            .help(AuthStatus.TELL_WHO)
-                            .cause(thrown);
-            default -> {
-                Failure failure =
-                        Failure.of(Failure.Kind.FAILED, what)
-                                .why(said.isEmpty() ? word(code) : said)
-                                .cause(thrown);
-                yield said.contains("user name is empty")
-                        ? failure.help("authentication is on: " + AuthStatus.TELL_WHO)
-                        : failure;
-            }
+            case DEADLINE_EXCEEDED -> RpcReason.TIMEOUT;
+            case UNAVAILABLE -> RpcReason.CONNECTION_CLOSED;
+            case UNAUTHENTICATED, PERMISSION_DENIED -> RpcReason.ACCESS_DENIED;
+            case UNIMPLEMENTED -> RpcReason.UNIMPLEMENTED;
+            // Older servers report the caller's deadline this way when they notice it first.
+            case UNKNOWN ->
+                    description.equals("context deadline exceeded")
+                            ? RpcReason.TIMEOUT
+                            : Failure.Reason.UNKNOWN;
+            default -> Failure.Reason.UNKNOWN;
         };
     }
 
@@ -87,7 +114,7 @@ final class RpcFailureExplainer {
         Failure.Kind kind =
                 cause.kind() == Failure.Kind.UNREACHABLE ? cause.kind() : Failure.Kind.FAILED;
         return Failure.of(kind, member() + " did not " + asked)
-                .why(cause.why().isEmpty() ? cause.what() : cause.what() + ": " + cause.why())
+                .why(cause.getMessage())
                 .help("check whether the member runs: systemctl status, and its unit's name")
                 .evidence(cause.evidence())
                 .cause(cause);

@@ -14,6 +14,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.List;
 import java.util.Set;
@@ -100,7 +101,7 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
         try {
             rpc.nudge();
         } catch (Failure refused) {
-            if (refused.why().contains("space exceeded")) {
+            if (refused.is(EtcdError.NO_SPACE)) {
                 return true;
             }
             throw refused;

@@ -135,7 +135,12 @@ final class QuorumGuardTest {
     void of_five_none_is_stopped_while_one_cannot_answer_a_read() {
         ClusterState five = cluster(5, 1);
         List<MemberReport> seen = new ArrayList<>(five.seen());
-        seen.set(4, unread((MemberReport.Answered) seen.get(4), "no answer in time"));
+        seen.set(
+                4,
+                unread(
+                        (MemberReport.Answered) seen.get(4),
+                        MemberReason.TIMEOUT,
+                        "no answer in time"));
         assertThat(QuorumGuard.judge(new ClusterState(seen, Map.of()), "h2"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
@@ -172,7 +177,12 @@ final class QuorumGuardTest {
         assertThat(
                         QuorumGuard.judge(
                                 new ClusterState(
-                                        List.of(new MemberReport.Silent("h1", "refused", "")),
+                                        List.of(
+                                                new MemberReport.Silent(
+                                                        "h1",
+                                                        MemberReason.CONNECTION_REFUSED,
+                                                        "refused",
+                                                        "")),
                                         Map.of()),
                                 "h1"))
                 .isInstanceOf(GuardVerdict.Denied.class);
@@ -185,14 +195,14 @@ final class QuorumGuardTest {
 
     @Test
     void whom_authentication_keeps_out_is_told_nothing_of_the_quorum() {
-        assertThat(ClusterHealthCheck.serving(refused("no answer in time"))).isPresent();
-        assertThat(ClusterHealthCheck.serving(refused("etcdserver: permission denied"))).isEmpty();
+        assertThat(ClusterHealthCheck.serving(refused(MemberReason.TIMEOUT))).isPresent();
+        assertThat(ClusterHealthCheck.serving(refused(MemberReason.LOGIN_NEEDED))).isEmpty();
     }
 
-    private static ClusterState refused(String why) {
+    private static ClusterState refused(MemberReason reason) {
         return new ClusterState(
                 cluster(3, 1).seen().stream()
-                        .map(s -> unread((MemberReport.Answered) s, why))
+                        .map(s -> unread((MemberReport.Answered) s, reason, "the read failed"))
                         .toList(),
                 Map.of());
     }
@@ -278,7 +288,7 @@ final class QuorumGuardTest {
 
     private static String helpForStranger(ClusterState state) {
         List<MemberReport> seen = new ArrayList<>(state.seen());
-        seen.add(new MemberReport.Silent("h4", "no answer", ""));
+        seen.add(new MemberReport.Silent("h4", MemberReason.CONNECTION_REFUSED, "no answer", ""));
         return ClusterProblem.help(ClusterHealthCheck.findings(new ClusterState(seen, Map.of())));
     }
 
@@ -335,9 +345,14 @@ final class QuorumGuardTest {
                 a.host(), a.status(), a.clusterVersion(), listed, a.alarms(), a.readTrouble());
     }
 
-    private static MemberReport unread(MemberReport.Answered a, String why) {
+    private static MemberReport unread(MemberReport.Answered a, MemberReason reason, String why) {
         return new MemberReport.Answered(
-                a.host(), a.status(), a.clusterVersion(), List.of(), List.of(), Optional.of(why));
+                a.host(),
+                a.status(),
+                a.clusterVersion(),
+                List.of(),
+                List.of(),
+                Optional.of(new MemberReport.ReadFailure(reason, why)));
     }
 
     private static ClusterState without(ClusterState state, String host) {
@@ -346,7 +361,10 @@ final class QuorumGuardTest {
                         .map(s ->
                                 s.host().equals(host)
                                         ? new MemberReport.Silent(
-                                                host, "connection refused", "start it")
+                                                host,
+                                                MemberReason.CONNECTION_REFUSED,
+                                                "connection refused",
+                                                "start it")
                                         : s)
                         .toList(),
                 Map.of());

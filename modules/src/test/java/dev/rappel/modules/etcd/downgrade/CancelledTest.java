@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -102,7 +103,8 @@ final class CancelledTest {
     }
 
     static MemberReport dead(int number) {
-        return new MemberReport.Silent("h" + number, "etcd does not run", "start it");
+        return new MemberReport.Silent(
+                "h" + number, MemberReason.NOT_RUNNING, "etcd does not run", "start it");
     }
 
     private static MemberReport enabled(int number) {

@@ -16,6 +16,7 @@ import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -82,15 +83,18 @@ final class LivingClusterTest {
         ClusterState state =
                 new ClusterState(
                         List.of(
-                                new MemberReport.Silent("h1", "away", ""),
-                                new MemberReport.Silent("h2", "away", ""),
+                                new MemberReport.Silent("h1", MemberReason.NOT_RUNNING, "away", ""),
+                                new MemberReport.Silent("h2", MemberReason.NOT_RUNNING, "away", ""),
                                 new MemberReport.Answered(
                                         "h3",
                                         alone,
                                         last.clusterVersion(),
                                         List.of(),
                                         List.of(),
-                                        Optional.of("no answer in time"))),
+                                        Optional.of(
+                                                new MemberReport.ReadFailure(
+                                                        MemberReason.TIMEOUT,
+                                                        "no answer in time")))),
                         two.units());
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -57,7 +58,9 @@ final class LostMemberSearchTest {
                         slow.clusterVersion(),
                         List.of(),
                         List.of(),
-                        Optional.of("no answer in time")));
+                        Optional.of(
+                                new MemberReport.ReadFailure(
+                                        MemberReason.TIMEOUT, "no answer in time"))));
         assertThat(change(new ClusterState(seen, Map.of()), "m3")).isInstanceOf(Change.None.class);
     }
 
@@ -115,7 +118,8 @@ final class LostMemberSearchTest {
             String host = "h" + member.id();
             seen.add(
                     away.contains(member.id())
-                            ? new MemberReport.Silent(host, "it does not answer", "")
+                            ? new MemberReport.Silent(
+                                    host, MemberReason.TIMEOUT, "it does not answer", "")
                             : new MemberReport.Answered(
                                     host,
                                     status(member.id()),

@@ -6,6 +6,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.PackagedProgram;
@@ -238,7 +239,8 @@ final class PreflightChecksTest {
                 new HostReport(
                         "h3", Optional.of(down), Optional.empty(), List.of(), List.of(), 0, 0.5));
         List<MemberReport> members = new ArrayList<>(up.cluster().seen().subList(0, 2));
-        members.add(new MemberReport.Silent("h3", "etcd does not run", ""));
+        members.add(
+                new MemberReport.Silent("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
         PreflightContext situation =
                 new PreflightContext(
                         hosts,
@@ -270,7 +272,11 @@ final class PreflightChecksTest {
         List<MemberReport> silent =
                 List.of("h1", "h2", "h3").stream()
                         .<MemberReport>map(h ->
-                                new MemberReport.Silent(h, "user name is empty", "give `user`"))
+                                new MemberReport.Silent(
+                                        h,
+                                        MemberReason.LOGIN_NEEDED,
+                                        "user name is empty",
+                                        "give `user`"))
                         .toList();
         PreflightContext situation = situation();
         List<ClusterProblem> found =

@@ -2,13 +2,14 @@ package dev.rappel.modules.etcd.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.text.Failure;
+import io.grpc.Status;
 import org.junit.jupiter.api.Test;
 
 /** The answers of 3.5.33 when it is asked to validate a downgrade. */
 final class DowngradeStatusTest {
     private static DowngradeStatus said(String why) {
-        return DowngradeStatus.of(Failure.of(Failure.Kind.FAILED, "it did not agree").why(why));
+        return DowngradeStatus.of(
+                RpcFailureExplainerTest.explain(Status.UNKNOWN.withDescription(why)));
     }
 
     @Test

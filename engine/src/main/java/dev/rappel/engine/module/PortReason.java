@@ -1,0 +1,15 @@
+package dev.rappel.engine.module;
+
+import dev.rappel.engine.text.Failure;
+
+/** Why {@link HostAccess#connect} could not open a connection from a host to a port. */
+public enum PortReason implements Failure.Reason {
+    /** Nothing listens there, or a firewall rejects the connection. */
+    CONNECTION_REFUSED,
+    /** There was no reply before the deadline. */
+    TIMEOUT,
+    /**
+     * The host's sshd does not forward connections, and the host has no other way to relay them.
+     */
+    FORWARDING_FORBIDDEN,
+}

@@ -1,0 +1,57 @@
+package dev.rappel.modules.etcd.cluster;
+
+import dev.rappel.engine.module.PortReason;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.rpc.EtcdError;
+import dev.rappel.modules.etcd.rpc.RpcReason;
+
+/** Why a member did not answer a query or a read. Summarizes the reasons of the layers below. */
+public enum MemberReason implements Failure.Reason {
+    /** systemd reports that the member's unit has no process. */
+    NOT_RUNNING,
+    /** There is no such unit and no static pod; etcd may run there in another way. */
+    UNIT_NOT_FOUND,
+    /** The unit runs, but none of its processes is recognizably etcd. */
+    PROCESS_NOT_FOUND,
+    /**
+     * The login user may not read the member's process; it takes {@code become} or {@code
+     * etcd_endpoint}.
+     */
+    NO_PERMISSION,
+    /** Its certificates or ours are missing, expired or not trusted. */
+    TLS,
+    /** Authentication is on, and the user is missing, wrong or lacks the permission. */
+    LOGIN_NEEDED,
+    /** There is no SSH connection to its host. */
+    HOST_UNREACHABLE,
+    /** Nothing listens at the address, or a firewall rejects the connection. */
+    CONNECTION_REFUSED,
+    /** The connection was accepted and then ended. */
+    CONNECTION_CLOSED,
+    /** The connection was accepted, but the member did not answer in time. */
+    TIMEOUT,
+    /** The member answered that it has no leader, or that the quorum did not answer it in time. */
+    NO_LEADER,
+    /** The member is a learner, which does not serve this call. */
+    LEARNER,
+    /** Anything else. Says nothing about the member or its cluster. */
+    UNKNOWN;
+
+    public static MemberReason of(Failure failure) {
+        if (failure.kind() == Failure.Kind.UNREACHABLE) {
+            return HOST_UNREACHABLE;
+        }
+        return switch (failure.reason()) {
+            case MemberReason reason -> reason;
+            case EtcdError error when error.isAuthRejection() -> LOGIN_NEEDED;
+            case EtcdError.NO_LEADER, EtcdError.REQUEST_TIMED_OUT -> NO_LEADER;
+            case EtcdError.NOT_SUPPORTED_FOR_LEARNER -> LEARNER;
+            case RpcReason.ACCESS_DENIED -> LOGIN_NEEDED;
+            case RpcReason.TLS -> TLS;
+            case RpcReason.TIMEOUT -> TIMEOUT;
+            case RpcReason.CONNECTION_CLOSED -> CONNECTION_CLOSED;
+            case PortReason.CONNECTION_REFUSED -> CONNECTION_REFUSED;
+            default -> UNKNOWN;
+        };
+    }
+}

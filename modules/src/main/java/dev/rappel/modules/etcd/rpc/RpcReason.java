@@ -1,0 +1,17 @@
+package dev.rappel.modules.etcd.rpc;
+
+import dev.rappel.engine.text.Failure;
+
+/** Why a call to a member failed without an {@link EtcdError}. */
+public enum RpcReason implements Failure.Reason {
+    /** The connection was accepted, but the call or the TLS handshake was not answered in time. */
+    TIMEOUT,
+    /** The connection ended. Under TLS 1.3 a rejected client certificate can look like this. */
+    CONNECTION_CLOSED,
+    /** The TLS handshake failed, or the certificates for it are unusable. */
+    TLS,
+    /** gRPC's {@code UNAUTHENTICATED} or {@code PERMISSION_DENIED}, as from a proxy. */
+    ACCESS_DENIED,
+    /** This version of etcd does not have the call. */
+    UNIMPLEMENTED,
+}
