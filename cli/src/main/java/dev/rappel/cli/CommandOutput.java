@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.report.FailureText;
+import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticJson;
@@ -13,7 +15,9 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 
 /**
  * The output of a command: for people, results on standard output and problems on standard error;
@@ -69,15 +73,24 @@ record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecret
      * program that reads it.
      */
     int telling(Work work) throws Failure, InterruptedException {
+        return telling(work, List::of);
+    }
+
+    /**
+     * @param next the commands to offer once the work has failed
+     */
+    int telling(Work work, Supplier<List<NextCommand>> next) throws Failure, InterruptedException {
         try {
             return work.done();
         } catch (Failure failure) {
             if (json) {
                 ObjectNode line = JsonNodeFactory.instance.objectNode().put("event", "failed");
-                line.set("failure", new EventJson(secrets).failure(failure));
+                EventJson events = new EventJson(secrets);
+                line.set("failure", events.failure(failure));
+                line.set("next", events.commands(next.get()));
                 line(line);
             }
-            throw secrets.mask(failure);
+            throw secrets.mask(NextCommandText.appendTo(failure, next.get()));
         }
     }
 

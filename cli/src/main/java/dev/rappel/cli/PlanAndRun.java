@@ -1,6 +1,8 @@
 package dev.rappel.cli;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.plan.EarlierChange;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -22,6 +24,9 @@ final class PlanAndRun {
     private final ConnectingCommandOptions work;
     private final RunOptions how;
     private final CommandOutput outlets;
+
+    /** What to offer if the command fails before its run begins. */
+    private List<NextCommand> next = List.of();
 
     /**
      * @param spec of the command that runs it
@@ -50,7 +55,12 @@ final class PlanAndRun {
 
     /** Runs it and reports a failure to machines too. */
     int telling(Work work) throws Failure, InterruptedException {
-        return outlets.telling(() -> work.done(this).number());
+        return outlets.telling(() -> work.done(this).number(), () -> next);
+    }
+
+    /** Sets the commands to offer if the plan turns out to be blocked or stale. */
+    void offer(List<NextCommand> commands) {
+        next = List.copyOf(commands);
     }
 
     CommandOutput outlets() {
@@ -79,6 +89,10 @@ final class PlanAndRun {
             return switch (planning.plan(playbooks, options)) {
                 case PlanCreation.Result.Ended(ExitCode code) -> code;
                 case PlanCreation.Result.Made made -> {
+                    if (next.isEmpty()) {
+                        offer(List.of(new NextCommands(made.plan(), secrets()).plan()));
+                    }
+
                     // The reason why the new plan is blocked says more than that the saved one is
                     // out of date.
                     if (!made.plan().blocked()) {
@@ -108,6 +122,7 @@ final class PlanAndRun {
         if (!made.speaks() && !outlets.json() && plan.outlooks().allMatch(PlanAndRun::idle)) {
             return ExitCode.DONE; // all that a run would do is look once more
         }
+        offer(List.of());
         if (!agreed(plan)) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
                     .why("nothing was touched");

@@ -1,6 +1,5 @@
 package dev.rappel.cli;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunSummaryText;
@@ -48,15 +47,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                     style.paint(Ink.BOLD, "Running.")
                             + (" So far " + OutputSanitizer.time(run.took()) + "."));
         } else {
-            lines.addAll(
-                    new RunSummaryText(style, Set.of())
-                            .lines(
-                                    new Event.RunEnded(
-                                            run.last(),
-                                            run.name(),
-                                            run.hosts(),
-                                            run.failure(zone),
-                                            run.took())));
+            lines.addAll(new RunSummaryText(style, Set.of()).lines(run.summary(zone)));
         }
         return lines;
     }

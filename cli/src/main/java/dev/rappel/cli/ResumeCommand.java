@@ -71,6 +71,7 @@ final class ResumeCommand implements Callable<Integer> {
                                             + RecordedRunText.here(run.secrets()).line(past.run()),
                                     ""));
         }
+        run.offer(past.run().next());
         SavedPlan plan = new SavedPlan(past.journal(), past.run().plan());
         PlaybookOptions more =
                 PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty()));

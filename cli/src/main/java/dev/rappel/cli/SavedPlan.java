@@ -122,8 +122,7 @@ record SavedPlan(Path file, Plan plan) {
             }
             throw Failure.of(Failure.Kind.STALE, file + " is out of date")
                     .why("hosts or files have changed since it was made; nothing was touched")
-                    .evidence(shown)
-                    .help("look at a new plan: rappel plan " + plan.asked().words());
+                    .evidence(shown);
         }
     }
 }

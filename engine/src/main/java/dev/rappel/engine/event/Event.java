@@ -2,6 +2,7 @@ package dev.rappel.engine.event;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
@@ -180,6 +181,9 @@ public sealed interface Event {
         }
     }
 
+    /** From here on the run is undone by this rollback; empty if none is known any more. */
+    record RollbackChanged(Instant at, Optional<RollbackRecipe> rollback) implements Event {}
+
     record SoakStarted(Instant at, int play, Duration time) implements Event {}
 
     /**
@@ -218,16 +222,19 @@ public sealed interface Event {
      *
      * @param hosts every host of the plan, in its order
      * @param failure why the run did not reach its end; its kind gives the exit code
+     * @param next what the operator can run after a failure
      */
     record RunEnded(
             Instant at,
             String run,
             List<HostSummary> hosts,
             Optional<Failure> failure,
+            List<NextCommand> next,
             Duration took)
             implements Event {
         public RunEnded {
             hosts = List.copyOf(hosts);
+            next = List.copyOf(next);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.ActJson;
@@ -21,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** The fields of an event in JSON, as {@link EventFieldWriter} writes them. */
 record EventFieldReader(JsonNode node) {
@@ -127,5 +130,40 @@ record EventFieldReader(JsonNode node) {
                             host.count("skipped")));
         }
         return hosts;
+    }
+
+    List<NextCommand> commands(String field) {
+        return objects(field)
+                .map(command ->
+                        new NextCommand(
+                                command.word("purpose", NextCommand.Purpose.class),
+                                command.texts("arguments"),
+                                command.inputs()))
+                .toList();
+    }
+
+    Optional<RollbackRecipe> rollback(String field) {
+        return Optional.ofNullable(node.get(field))
+                .map(EventFieldReader::new)
+                .map(rollback ->
+                        new RollbackRecipe(
+                                rollback.some("playbook"),
+                                rollback.texts("variables"),
+                                rollback.inputs(),
+                                rollback.texts("dropped"),
+                                rollback.some("hosts_variable")));
+    }
+
+    private List<RollbackRecipe.Input> inputs() {
+        return objects("inputs")
+                .map(input ->
+                        new RollbackRecipe.Input(
+                                input.text("placeholder"), input.text("description")))
+                .toList();
+    }
+
+    private Stream<EventFieldReader> objects(String field) {
+        return StreamSupport.stream(node.path(field).spliterator(), false)
+                .map(EventFieldReader::new);
     }
 }

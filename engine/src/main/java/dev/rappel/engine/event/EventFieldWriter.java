@@ -7,6 +7,7 @@ import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.ActJson;
@@ -181,6 +182,43 @@ final class EventFieldWriter {
                             .number("skipped", host.skipped())
                             .node());
         }
+        return this;
+    }
+
+    EventFieldWriter commands(String field, List<NextCommand> commands) {
+        ArrayNode list = node.putArray(field);
+        for (NextCommand command : commands) {
+            list.add(
+                    new EventFieldWriter(secrets, journal)
+                            .word("purpose", command.purpose())
+                            .texts("arguments", command.arguments())
+                            .text("line", command.line())
+                            .inputs(command.inputs())
+                            .node());
+        }
+        return this;
+    }
+
+    EventFieldWriter rollback(String field, Optional<RollbackRecipe> rollback) {
+        rollback.ifPresent(known ->
+                node.set(
+                        field,
+                        new EventFieldWriter(secrets, journal)
+                                .text("playbook", known.playbook())
+                                .texts("variables", known.variables())
+                                .inputs(known.inputs())
+                                .texts("dropped", known.dropped())
+                                .text("hosts_variable", known.hostsVariable())
+                                .node()));
+        return this;
+    }
+
+    private EventFieldWriter inputs(List<RollbackRecipe.Input> inputs) {
+        ArrayNode list = node.putArray("inputs");
+        inputs.forEach(input ->
+                list.addObject()
+                        .put("placeholder", input.placeholder())
+                        .put("description", input.description()));
         return this;
     }
 }

@@ -6,6 +6,7 @@ import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Events as JSON, one object each: {@code event} and {@code at} first, then the rest, always in the
@@ -135,6 +136,8 @@ public final class EventJson {
                 }
                 to.mark("partly", e.partly()).seconds("took", e.took());
             }
+            case Event.RollbackChanged e ->
+                    to.event("rollback_changed", e).rollback("rollback", e.rollback());
             case Event.SoakStarted e ->
                     to.event("soaking", e).number("play", e.play()).seconds("time", e.time());
             case Event.LeftoversStopped e ->
@@ -156,9 +159,15 @@ public final class EventJson {
                             .truth("well", e.failure().isEmpty())
                             .hosts("hosts", e.hosts())
                             .failure("failure", e.failure())
+                            .commands("next", e.next())
                             .seconds("took", e.took());
         }
         return to.node();
+    }
+
+    /** The field {@code next} by itself. */
+    public JsonNode commands(List<NextCommand> commands) {
+        return new EventFieldWriter(secrets, false).commands("next", commands).node().path("next");
     }
 
     /** A failure by itself, for programs. */
@@ -258,6 +267,7 @@ public final class EventJson {
                             e.texts("left"),
                             e.truth("partly"),
                             e.seconds("took"));
+            case "rollback_changed" -> new Event.RollbackChanged(at, e.rollback("rollback"));
             case "soaking" -> new Event.SoakStarted(at, e.count("play"), e.seconds("time"));
             case "cleared" -> new Event.LeftoversStopped(at, e.text("host"), e.texts("ended"));
             case "stopping" -> new Event.StopRequested(at);
@@ -273,6 +283,7 @@ public final class EventJson {
                             e.text("run"),
                             e.hosts("hosts"),
                             e.someFailure("failure"),
+                            e.commands("next"),
                             e.seconds("took"));
             default -> throw new IllegalArgumentException("no event is called " + name);
         };

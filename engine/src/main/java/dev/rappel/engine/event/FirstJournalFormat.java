@@ -199,7 +199,7 @@ final class FirstJournalFormat {
                 line.truth("well")
                         ? Optional.empty()
                         : Optional.of(failure(line.text("failure"), line));
-        add(new Event.RunEnded(at, run, hosts, failure, Duration.ZERO));
+        add(new Event.RunEnded(at, run, hosts, failure, List.of(), Duration.ZERO));
     }
 
     private static Failure failure(String kind, EventFieldReader line) {

@@ -27,7 +27,7 @@ public record MissedFollowUps(List<String> tasks, Set<EarlierChange> changes) {
     public String help(UnaryOperator<String> shown) {
         return tasks.isEmpty()
                 ? ""
-                : "use `rappel resume` for that: a new run would find nothing changed and skip\n  "
+                : "continue with `rappel resume`: a new run would find nothing changed and skip\n  "
                         + String.join("\n  ", tasks.stream().map(shown).toList());
     }
 }

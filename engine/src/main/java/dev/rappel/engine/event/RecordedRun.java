@@ -3,6 +3,7 @@ package dev.rappel.engine.event;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,6 +103,20 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return RunState.after(events).missed();
     }
 
+    /** The run in the form of its last event, also where it has not written one. */
+    public Event.RunEnded summary(ZoneId zone) {
+        return new Event.RunEnded(last(), name(), hosts(), failure(zone), next(), took());
+    }
+
+    /** What the operator can run next; nothing while the run is at work or once it is done. */
+    public List<NextCommand> next() {
+        // The journal's secrets are masked already.
+        return isDone() || state() instanceof State.AtWork
+                ? List.of()
+                : new NextCommands(plan(), new KnownSecrets())
+                        .afterStop(name(), RunState.after(events));
+    }
+
     /** Whether it came to the end of its plan. */
     public boolean isDone() {
         return state() instanceof State.Ended(Optional<Failure> failure) && failure.isEmpty();
@@ -146,7 +161,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     }
 
     private Failure brokenOff(ZoneId zone) {
-        String help = "to go on: rappel resume " + name() + "; it looks before it acts";
+
         List<String> unfinished = unfinished();
         return Failure.of(Failure.Kind.INTERRUPTED, "the run was interrupted")
                 .why(
@@ -156,11 +171,9 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                                 + time(last(), zone))
                 .help(
                         unfinished.isEmpty()
-                                ? help
+                                ? ""
                                 : "started, and perhaps not finished:\n  "
-                                        + String.join("\n  ", unfinished)
-                                        + "\n"
-                                        + help);
+                                        + String.join("\n  ", unfinished));
     }
 
     /** Its journal does not tell what it did after that. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.EarlierChange;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
@@ -15,8 +16,10 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -50,7 +53,9 @@ public final class RunState {
     }
 
     private final Map<String, HostState> hosts = new LinkedHashMap<>();
+    private final Set<String> changingHosts = new LinkedHashSet<>();
     private List<PlayPlan> plays = List.of();
+    private Optional<RollbackRecipe> rollback = Optional.empty();
 
     /** The state after these events. */
     public static RunState after(List<Event> events) {
@@ -75,13 +80,19 @@ public final class RunState {
                     }
                 }
             }
-            case Event.PlayStarted started -> started.hosts().forEach(this::enterPlay);
+            case Event.PlayStarted started -> {
+                changingHosts.clear();
+                started.hosts().forEach(this::enterPlay);
+            }
             case Event.ActStarted started
                     when started.act().kind().changes() && !started.remedy() ->
                     start(started);
+            case Event.RollbackChanged changed -> rollback = changed.rollback();
+            case Event.ChangeStarted started -> changingHosts.add(started.place().host());
             case Event.ActRefused refused -> refuse(refused);
             case Event.TaskEnded ended -> end(ended.place(), ended.end());
             case Event.HostDone done -> {
+                changingHosts.remove(done.host());
                 of(done.host()).finished.clear();
                 of(done.host()).status = HostStatus.DONE;
             }
@@ -175,6 +186,16 @@ public final class RunState {
                                 host.count(TaskEnd.SAME),
                                 host.count(TaskEnd.SKIPPED))));
         return all;
+    }
+
+    /** The rollback of the play that the run is in. */
+    public synchronized Optional<RollbackRecipe> rollback() {
+        return rollback;
+    }
+
+    /** The hosts that have started a change in the current play and have not finished the play. */
+    synchronized List<String> changingHosts() {
+        return List.copyOf(changingHosts);
     }
 
     /** The hosts in a state. */

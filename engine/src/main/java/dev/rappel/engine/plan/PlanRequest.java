@@ -42,6 +42,11 @@ public record PlanRequest(
 
     /** The words behind {@code rappel plan} or {@code rappel run} that ask for the same again. */
     public String words() {
+        return quote(arguments());
+    }
+
+    /** The same arguments, unquoted. */
+    public List<String> arguments() {
         List<String> words = new ArrayList<>(playbooks);
         inventories.forEach(i -> words.addAll(List.of("-i", i)));
         limit.ifPresent(l -> words.addAll(List.of("-l", l)));
@@ -51,7 +56,12 @@ public record PlanRequest(
         if (become) {
             words.add("-b");
         }
-        return words.stream().map(PlanRequest::quoted).collect(Collectors.joining(" "));
+        return words;
+    }
+
+    /** Joins arguments into a line for a POSIX shell. */
+    public static String quote(List<String> arguments) {
+        return arguments.stream().map(PlanRequest::quoted).collect(Collectors.joining(" "));
     }
 
     /** As a shell takes it for one word. */

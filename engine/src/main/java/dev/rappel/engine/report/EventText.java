@@ -118,6 +118,7 @@ public final class EventText {
                     Event.HostDone _,
                     Event.BatchConfirmed _,
                     Event.Sampled _,
+                    Event.RollbackChanged _,
                     Event.JournalBroken _ ->
                     List.of();
         };

@@ -99,7 +99,8 @@ public final class HtmlReport {
     }
 
     private Page page() {
-        Optional<Failure> failure = run.failure(zone);
+        Optional<Failure> failure =
+                run.failure(zone).map(f -> NextCommandText.appendTo(f, run.next()));
         Map<String, TimeAxis.Row> rows = timeline.rows(run.events());
         return new Page(
                 title(),

@@ -44,6 +44,10 @@ public final class RunSummaryText {
                             new FailureText(style)
                                     .lines("", again ? failure.evidence(List.of()) : failure));
                 });
+        if (!ended.next().isEmpty()) {
+            lines.add("");
+            NextCommandText.lines(ended.next()).forEach(line -> lines.add("  " + style.text(line)));
+        }
         lines.add("");
         lines.add(last(ended));
         return lines;

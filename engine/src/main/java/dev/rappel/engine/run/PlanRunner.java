@@ -4,6 +4,8 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.EventLog;
 import dev.rappel.engine.event.Journal;
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
@@ -148,9 +150,19 @@ public final class PlanRunner {
                         context.settings().run(),
                         context.state().hosts(),
                         failure,
+                        failure.map(f -> next(plan, f)).orElse(List.of()),
                         watch.elapsed());
         context.tell(ended);
         return ended;
+    }
+
+    private List<NextCommand> next(Plan plan, Failure failure) {
+        NextCommands commands = new NextCommands(plan, context.settings().secrets());
+        boolean refused =
+                failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
+        return refused && !context.state().isChanged()
+                ? List.of(commands.plan())
+                : commands.afterStop(context.settings().run(), context.state());
     }
 
     private static List<String> hosts(Plan plan) {
@@ -192,8 +204,6 @@ public final class PlanRunner {
             help.add(author.get());
         } else if (failure.kind() == Failure.Kind.PUT_BACK) {
             help.set(0, HostFailure.goOn(failure.help()));
-        } else if (failure.kind() == Failure.Kind.INTERRUPTED || context.state().isChanged()) {
-            help.add("run it again to continue");
         }
         help.add(context.state().missed().help(context.settings().secrets()::mask));
         return failure.help(
@@ -205,8 +215,10 @@ public final class PlanRunner {
         try {
             check(plan, plays);
             lock(hosts(plan, playbooks));
+            RollbackTracker rollback = new RollbackTracker(context);
             for (int i = 0; i < plays.size(); i++) {
                 context.stop().check();
+                rollback.enter(plays.get(i));
                 upTo.add(plays.get(i));
                 List<HostFailure> wrong = new PlayRun(context, upTo, plan.plays().get(i)).run();
                 if (!wrong.isEmpty()) {

@@ -5,9 +5,11 @@ import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Act.Kind;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -193,6 +195,7 @@ public final class Samples {
                 Failure.of(Failure.Kind.UNREACHABLE, "h4 (10.0.0.4 port 22) does not answer")
                         .why("no answer within 10 s")
                         .help("ssh -p 22 10.0.0.4 true");
+        RollbackRecipe.Input previous = new RollbackRecipe.Input("OLD", "the previous release");
         return List.of(
                 new Event.RunStarted(
                         AT,
@@ -202,6 +205,15 @@ public final class Samples {
                         "ops on jump",
                         4711),
                 new Event.LeftoversStopped(AT, "h2", List.of("sleep (process 812)")),
+                new Event.RollbackChanged(
+                        AT,
+                        Optional.of(
+                                new RollbackRecipe(
+                                        Optional.of("back.yml"),
+                                        List.of("archive=OLD"),
+                                        List.of(previous),
+                                        List.of("archive"),
+                                        Optional.empty()))),
                 new Event.PlayStarted(AT, 1, "Roll", List.of("h2", "h3", "h1"), true),
                 new Event.OrderDecided(
                         AT, 1, Optional.empty(), List.of("h2", "h3", "h1"), List.of("h1")),
@@ -264,6 +276,21 @@ public final class Samples {
                                 new HostSummary("h6", HostStatus.PARTLY, 1, 0, 0),
                                 new HostSummary("h1", HostStatus.UNTOUCHED, 0, 0, 0)),
                         Optional.of(failure),
+                        List.of(
+                                new NextCommand(
+                                        NextCommand.Purpose.RESUME,
+                                        List.of("resume", "20261121-100211-7K3"),
+                                        List.of()),
+                                new NextCommand(
+                                        NextCommand.Purpose.ROLLBACK,
+                                        List.of(
+                                                "run",
+                                                "back.yml",
+                                                "-i",
+                                                "my hosts.yml",
+                                                "-e",
+                                                "archive=OLD"),
+                                        List.of(previous))),
                         Duration.ofMillis(83_400)));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
@@ -318,7 +319,10 @@ final class PlanRunnerTest {
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");
         assertThat(end.hosts())
                 .containsExactly(new Event.HostSummary("h1", Event.HostStatus.PARTLY, 1, 0, 0));
-        assertThat(end.failure().orElseThrow().help()).endsWith("\nrun it again to continue");
+        assertThat(end.next())
+                .extracting(NextCommand::purpose)
+                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN);
+        assertThat(end.next().getFirst().line()).isEqualTo("rappel resume " + end.run());
         assertThat(trial.all(Event.StopRequested.class)).hasSize(1);
         assertThat(end.failure().orElseThrow().why()).isEqualTo("half done: h1");
         assertThat(end.failure().orElseThrow().help()).contains("h1  \"keep\": a  → one");
@@ -342,8 +346,10 @@ final class PlanRunnerTest {
                         """);
         assertThat(end.failure().orElseThrow().help())
                 .endsWith(
-                        "run it again to continue\nuse `rappel resume` for that: a new run would"
-                                + " find nothing changed and skip\n  h1  \"reload\"");
+                        "continue with `rappel resume`: a new run would find nothing changed and skip\n  h1  \"reload\"");
+        assertThat(end.next())
+                .extracting(NextCommand::purpose)
+                .containsExactly(NextCommand.Purpose.RESUME);
     }
 
     @Test

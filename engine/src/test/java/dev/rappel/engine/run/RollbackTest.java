@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -189,8 +190,10 @@ final class RollbackTest {
         assertThat(failure.help())
                 .contains("once h1 answers again")
                 .contains("a  → new")
-                .contains("b  → new (perhaps done in part, perhaps still running)")
-                .contains("run it again");
+                .contains("b  → new (perhaps done in part, perhaps still running)");
+        assertThat(end.next())
+                .extracting(NextCommand::purpose)
+                .contains(NextCommand.Purpose.RESUME);
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.UNREACHABLE);
     }
 
@@ -309,7 +312,7 @@ final class RollbackTest {
                 .contains("b does not stay up")
                 .doesNotContain("a script ended with status");
         assertThat(end.failure().orElseThrow().help())
-                .isEqualTo("look at h1 yourself; tell it otherwise\nrun it again to continue");
+                .isEqualTo("look at h1 yourself; tell it otherwise");
     }
 
     @Test

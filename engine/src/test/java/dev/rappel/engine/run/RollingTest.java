@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -207,7 +208,9 @@ final class RollingTest {
         Event.RunEnded end = trial.run(roll("serial: 1, soak: 1m", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
         assertThat(end.failure().orElseThrow().what()).contains("h1 was changed successfully");
-        assertThat(end.failure().orElseThrow().help()).endsWith("run it again to continue");
+        assertThat(end.next())
+                .extracting(NextCommand::purpose)
+                .contains(NextCommand.Purpose.RESUME);
         assertThat(trial.pauses).hasSize(3);
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.UNREACHABLE);
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one");

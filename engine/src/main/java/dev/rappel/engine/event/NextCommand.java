@@ -1,0 +1,32 @@
+package dev.rappel.engine.event;
+
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.plan.PlanRequest;
+import java.util.List;
+
+/**
+ * A command that the operator can run next.
+ *
+ * @param arguments the arguments of {@code rappel}, with secrets masked
+ * @param inputs the placeholders among them, which the operator has to replace
+ */
+public record NextCommand(
+        Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs) {
+    public NextCommand {
+        arguments = List.copyOf(arguments);
+        inputs = List.copyOf(inputs);
+    }
+
+    /** What a command is for. */
+    public enum Purpose {
+        RESUME,
+        RUN_AGAIN,
+        ROLLBACK,
+        PLAN
+    }
+
+    /** The command as it is typed into a shell. */
+    public String line() {
+        return "rappel " + PlanRequest.quote(arguments);
+    }
+}

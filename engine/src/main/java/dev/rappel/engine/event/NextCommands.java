@@ -1,0 +1,157 @@
+package dev.rappel.engine.event;
+
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives the commands that continue or undo a run from its plan and its state. */
+public final class NextCommands {
+    private static final RollbackRecipe.Input SECRET =
+            new RollbackRecipe.Input(SecretMasker.MASK, "a secret, which is not stored");
+
+    private final PlanRequest request;
+    private final List<Path> files;
+    private final KnownSecrets secrets;
+
+    public NextCommands(Plan plan, KnownSecrets secrets) {
+        this.request = plan.asked();
+        this.files = plan.files().stream().map(file -> Path.of(file.path())).toList();
+        this.secrets = secrets;
+    }
+
+    /**
+     * The commands after a run that stopped before the end of its plan, the preferred one first.
+     */
+    public List<NextCommand> afterStop(String run, RunState state) {
+        List<NextCommand> commands = new ArrayList<>();
+        commands.add(resume(run));
+        // A new run would skip the tasks that react to a change which this one has made.
+        if (state.missed().tasks().isEmpty()) {
+            commands.add(repeat(NextCommand.Purpose.RUN_AGAIN, "run"));
+        }
+        if (state.isChanged()) {
+            state.rollback()
+                    .flatMap(rollback -> rollback(rollback, state.changingHosts()))
+                    .ifPresent(commands::add);
+        }
+        return commands;
+    }
+
+    /** The command that plans the same request again. */
+    public NextCommand plan() {
+        return repeat(NextCommand.Purpose.PLAN, "plan");
+    }
+
+    private NextCommand resume(String run) {
+        List<String> arguments = new ArrayList<>(List.of("resume", run));
+        request.extra().stream()
+                .filter(this::hasSecret)
+                .forEach(extra -> arguments.addAll(List.of("-e", extra)));
+        return command(NextCommand.Purpose.RESUME, arguments, List.of());
+    }
+
+    private NextCommand repeat(NextCommand.Purpose purpose, String verb) {
+        return command(purpose, arguments(verb, playbooks(), request.extra(), true), List.of());
+    }
+
+    private Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changingHosts) {
+        List<String> variables = new ArrayList<>(rollback.variables());
+        if (rollback.hostsVariable().isPresent()) {
+            if (changingHosts.isEmpty()) {
+                return Optional.empty();
+            }
+            variables.add(rollback.hostsVariable().get() + "=" + String.join(",", changingHosts));
+        }
+        List<String> extra =
+                Stream.concat(
+                                request.extra().stream()
+                                        .filter(given ->
+                                                rollback.dropped().stream()
+                                                        .noneMatch(name -> setsOnly(given, name))),
+                                variables.stream())
+                        .toList();
+        List<String> playbooks =
+                rollback.playbook()
+                        .map(name -> List.of(besidePlaybook(name)))
+                        .orElseGet(this::playbooks);
+        return Optional.of(
+                command(
+                        NextCommand.Purpose.ROLLBACK,
+                        arguments("run", playbooks, extra, rollback.playbook().isEmpty()),
+                        rollback.inputs()));
+    }
+
+    /** An argument that sets other variables too must be kept; later ones override it. */
+    private static boolean setsOnly(String extra, String name) {
+        return extra.startsWith(name + "=") && extra.indexOf('=', name.length() + 1) < 0;
+    }
+
+    private List<String> arguments(
+            String verb, List<String> playbooks, List<String> extra, boolean withTags) {
+        PlanRequest next =
+                new PlanRequest(
+                        playbooks,
+                        request.inventories().stream().map(this::locate).toList(),
+                        request.limit(),
+                        extra,
+                        withTags ? request.tags() : List.of(),
+                        withTags ? request.skipTags() : List.of(),
+                        request.become());
+        return Stream.concat(Stream.of(verb), next.arguments().stream()).toList();
+    }
+
+    private NextCommand command(
+            NextCommand.Purpose purpose,
+            List<String> arguments,
+            List<RollbackRecipe.Input> inputs) {
+        List<RollbackRecipe.Input> all = new ArrayList<>(inputs);
+        if (arguments.stream().anyMatch(this::hasSecret)) {
+            all.add(SECRET);
+        }
+        return new NextCommand(purpose, arguments.stream().map(secrets::mask).toList(), all);
+    }
+
+    private boolean hasSecret(String argument) {
+        return secrets.mask(argument).contains(SecretMasker.MASK);
+    }
+
+    private List<String> playbooks() {
+        return request.playbooks().stream().map(this::locate).toList();
+    }
+
+    /** Falls back on the bare name, which selects the shipped playbook. */
+    private String besidePlaybook(String name) {
+        return playbooks().stream()
+                .map(playbook -> Path.of(playbook).resolveSibling(name))
+                .filter(Files::isRegularFile)
+                .map(Path::toString)
+                .findFirst()
+                .orElse(name);
+    }
+
+    /**
+     * Returns a path as it was given if it still names what the plan read, and otherwise the
+     * absolute path: in another directory the same name may be another cluster's inventory.
+     */
+    private String locate(String given) {
+        Path path = Path.of(given).normalize();
+        if (files.stream().anyMatch(file -> file.startsWith(path.toAbsolutePath().normalize()))) {
+            return given;
+        }
+        return files.stream()
+                .flatMap(file -> Stream.iterate(file, Objects::nonNull, Path::getParent))
+                .filter(candidate -> candidate.endsWith(path))
+                .map(Path::toString)
+                .findFirst()
+                .orElse(given);
+    }
+}

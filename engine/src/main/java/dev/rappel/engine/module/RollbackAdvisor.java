@@ -1,0 +1,21 @@
+package dev.rappel.engine.module;
+
+import dev.rappel.engine.value.Value;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Knows how the plays for one service are rolled back. Advisors are found with {@link
+ * java.util.ServiceLoader} and asked at the start of each play.
+ */
+public interface RollbackAdvisor {
+    /**
+     * Returns the rollback of a run that stops in this play; empty if the play is not recognised.
+     *
+     * @param modules the names of the modules that the play uses
+     * @param variables the play's variables and registered results on its first host
+     */
+    Optional<RollbackRecipe> advise(
+            Set<String> modules, Function<String, Optional<Value>> variables);
+}

@@ -1,0 +1,49 @@
+package dev.rappel.engine.report;
+
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Renders the commands that the operator can run next, one to a line. */
+public final class NextCommandText {
+    private static final int LABEL_WIDTH = 12;
+
+    private NextCommandText() {}
+
+    /** Returns no lines if there are no commands. */
+    public static List<String> lines(List<NextCommand> commands) {
+        List<String> lines = new ArrayList<>();
+        for (NextCommand command : commands) {
+            lines.add(OutputSanitizer.pad(label(command.purpose()), LABEL_WIDTH) + command.line());
+            for (RollbackRecipe.Input input : command.inputs()) {
+                lines.add(
+                        " ".repeat(LABEL_WIDTH)
+                                + "where "
+                                + input.placeholder()
+                                + " is "
+                                + input.description());
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the failure with the commands at the end of its help. */
+    public static Failure appendTo(Failure failure, List<NextCommand> commands) {
+        return failure.help(
+                Stream.concat(failure.help().lines(), lines(commands).stream())
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static String label(NextCommand.Purpose purpose) {
+        return switch (purpose) {
+            case RESUME -> "resume:";
+            case RUN_AGAIN -> "run again:";
+            case ROLLBACK -> "roll back:";
+            case PLAN -> "plan again:";
+        };
+    }
+}

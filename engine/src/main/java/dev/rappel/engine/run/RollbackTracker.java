@@ -1,0 +1,50 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.RollbackAdvisor;
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Records the rollback of each play in the journal, so that it outlives a killed run. */
+final class RollbackTracker {
+    private final RunContext context;
+    private final List<RollbackAdvisor> advisors =
+            ServiceLoader.load(RollbackAdvisor.class).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
+
+    RollbackTracker(RunContext context) {
+        this.context = context;
+    }
+
+    void enter(Play play) {
+        Optional<RollbackRecipe> rollback =
+                play.hosts().stream().findFirst().flatMap(host -> advise(play, host));
+        if (!rollback.equals(context.state().rollback())) {
+            context.tell(new Event.RollbackChanged(context.now(), rollback));
+        }
+    }
+
+    private Optional<RollbackRecipe> advise(Play play, String host) {
+        Set<String> modules =
+                play.tasks().stream().map(task -> task.module().name()).collect(Collectors.toSet());
+        NameBindings names =
+                play.names().bindings(context.host(host), List.of(), context.values().seen(host));
+        return advisors.stream()
+                .flatMap(advisor -> advisor.advise(modules, name -> value(names, name)).stream())
+                .findFirst();
+    }
+
+    private static Optional<Value> value(NameBindings names, String name) {
+        return names.find(name) instanceof NameBindings.Known(Value value)
+                ? Optional.of(value)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,108 @@
+package dev.rappel.modules.etcd;
+
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.module.RollbackAdvisor;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The rollbacks of the playbooks that change etcd's version or add a member. */
+public final class EtcdRollbackAdvisor implements RollbackAdvisor {
+    private static final String ARCHIVE = "etcd_archive";
+    private static final String TARGET = "etcd_target";
+
+    /** The variables that select the release to install. */
+    private static final List<String> RELEASE_VARIABLES =
+            List.of(ARCHIVE, TARGET, "etcd_image", "etcd_image_archive");
+
+    @Override
+    public Optional<RollbackRecipe> advise(
+            Set<String> modules, Function<String, Optional<Value>> variables) {
+        if (modules.contains("etcd.join")) {
+            return Optional.of(
+                    new RollbackRecipe(
+                            Optional.empty(),
+                            List.of(),
+                            List.of(),
+                            List.of("etcd_remove"),
+                            Optional.of("etcd_remove")));
+        }
+        Function<String, Optional<String>> texts =
+                name -> variables.apply(name).flatMap(EtcdRollbackAdvisor::text);
+        if (texts.apply("etcd_archives").isPresent()) {
+            Optional<RollbackRecipe> ladder =
+                    variables.apply("first").flatMap(EtcdRollbackAdvisor::toFirstVersion);
+            if (ladder.isPresent()) {
+                return ladder;
+            }
+        }
+        return texts.apply("etcd_way_back").flatMap(playbook -> ofStep(playbook, texts));
+    }
+
+    /** Several steps are undone by the same playbook, with the minor that the first step left. */
+    private static Optional<RollbackRecipe> toFirstVersion(Value firstStep) {
+        if (!(firstStep instanceof Value.Fields step)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(step.fields().get("from"))
+                .flatMap(EtcdRollbackAdvisor::text)
+                .map(minor ->
+                        new RollbackRecipe(
+                                Optional.empty(),
+                                List.of(TARGET + "=" + minor),
+                                List.of(),
+                                List.of(TARGET),
+                                Optional.empty()));
+    }
+
+    private static Optional<RollbackRecipe> ofStep(
+            String playbook, Function<String, Optional<String>> texts) {
+        Optional<MinorVersion> from = texts.apply("etcd_from").flatMap(MinorVersion::parse);
+        Optional<MinorVersion> to = texts.apply("etcd_to").flatMap(MinorVersion::parse);
+        if (from.isPresent() && to.isPresent() && from.get().compareTo(to.get()) <= 0) {
+            return Optional.of(
+                    reinstall(
+                            from.equals(to) ? Optional.empty() : Optional.of(playbook),
+                            from.get(),
+                            texts));
+        }
+        // A downgrade keeps the previous binaries on the hosts, so its rollback needs no release.
+        return Optional.of(
+                new RollbackRecipe(
+                        Optional.of(playbook),
+                        List.of(),
+                        List.of(),
+                        RELEASE_VARIABLES,
+                        Optional.empty()));
+    }
+
+    /**
+     * An upgrade or a patch is undone by installing the previous release, which the operator has.
+     */
+    private static RollbackRecipe reinstall(
+            Optional<String> playbook,
+            MinorVersion previous,
+            Function<String, Optional<String>> texts) {
+        String release = "the etcd " + previous + " release that the cluster ran before";
+        boolean fromArchive = texts.apply(ARCHIVE).isPresent();
+        RollbackRecipe.Input input =
+                fromArchive
+                        ? new RollbackRecipe.Input("OLD_ARCHIVE", "the archive of " + release)
+                        : new RollbackRecipe.Input("OLD_VERSION", "the version of " + release);
+        return new RollbackRecipe(
+                playbook,
+                List.of((fromArchive ? ARCHIVE : TARGET) + "=" + input.placeholder()),
+                List.of(input),
+                RELEASE_VARIABLES,
+                Optional.empty());
+    }
+
+    private static Optional<String> text(Value value) {
+        return value instanceof Value.Scalar scalar && !scalar.written().isEmpty()
+                ? Optional.of(scalar.written())
+                : Optional.empty();
+    }
+}
