@@ -46,7 +46,7 @@ record RunningMemberOptions(
     private static final String FIND =
             """
             # How the member runs
-            main=0 group= began=0 state=
+            main= group= began=0 state=
             while IFS= read -r l; do # systemd 219 knows no --value
                 case $l in MainPID=*) main=${l#*=} ;; ControlGroup=*) group=${l#*=} ;;
                 LoadState=*) state=${l#*=} ;; ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
@@ -61,11 +61,14 @@ record RunningMemberOptions(
                     exit 6
                 fi
             fi
-            if [ "${main:-0}" = 0 ]; then
-                # One that was only stopped has nothing to say.
-                [ "$(systemctl is-active "$1" 2>/dev/null)" = inactive ] ||
-                    journalctl -q -o cat --no-pager -n 200 -u "$1" 2>/dev/null
-                exit 3
+            [ -n "$main" ] || exit 7
+            if [ "$main" = 0 ]; then
+              case $(systemctl is-active "$1" 2>/dev/null) in
+                active) exit 8 ;;
+                inactive) ;; # One that was only stopped has nothing to say.
+                *) journalctl -q -o cat --no-pager -n 200 -u "$1" 2>/dev/null ;;
+              esac
+              exit 3
             fi
             find_etcd "$main" "$group"
             if [ -z "$pid" ]; then
@@ -119,6 +122,20 @@ record RunningMemberOptions(
                                     : MemberReason.UNIT_NOT_FOUND)
                     .why(other.why(unit, reply.status() == 5))
                     .help(other.help());
+        } else if (reply.status() == 7) {
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "cannot query the unit " + unit + " on " + host.name())
+                    .why("systemctl show did not answer")
+                    .help(
+                            "check: systemctl status "
+                                    + unit
+                                    + "; without systemd, set etcd_endpoint");
+        } else if (reply.status() == 8) {
+            throw Failure.of(Failure.Kind.FAILED, "the member cannot be found")
+                    .reason(MemberReason.PROCESS_NOT_FOUND)
+                    .why("the unit " + unit + " is active, but has no main process")
+                    .help("set etcd_unit to the unit that runs etcd itself, or set etcd_endpoint");
         } else if (!reply.ok() || reply.err().contains("ermission denied")) {
             throw Failure.of(
                             Failure.Kind.REFUSED,

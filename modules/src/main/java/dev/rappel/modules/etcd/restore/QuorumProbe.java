@@ -4,32 +4,38 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdError;
+import dev.rappel.modules.etcd.rpc.RpcReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Whether a member has a quorum, as far as a read through it tells. */
-enum QuorumProbe {
-    /** It serves clients, whether or not it lets us read. */
-    SERVES,
-    LOST,
-    /** Its certificates, or ours, keep us from asking it. */
-    UNKNOWN;
+/**
+ * What a linearizable read through one member shows about the quorum. A restore discards data, so
+ * only an outcome that is listed in {@link #classify} counts as evidence that the member does not
+ * serve.
+ *
+ * @param detail the error of the read, for people; empty if it succeeded
+ */
+record QuorumProbe(String host, Finding finding, String detail) {
+    enum Finding {
+        /** It serves clients, whether or not it lets us read. */
+        SERVES,
+        /** It is not running, reports that it has no quorum, or leaves the read unanswered. */
+        LOST,
+        /** A learner serves no such reads even in a healthy cluster, so the voters must tell. */
+        LEARNER,
+        /** It could not be asked, or its error is not understood: it may be serving. */
+        UNKNOWN,
+    }
 
     /** Help for whoever wants other data all the same. */
     static final String ALL_THE_SAME =
             "to replace its data all the same: -e etcd_restore_while_serving=true";
-
-    /** The beginning of all that etcd itself says. */
-    private static final String ETCD = "etcdserver: ";
-
-    private static final List<String> REFUSALS =
-            List.of(
-                    "user name is empty",
-                    "permission denied",
-                    "invalid user ID or password",
-                    "invalid auth token",
-                    "revision of auth store is old");
 
     /**
      * Enough for a slow cluster, which is none that is lost. Without a quorum etcd itself gives up
@@ -40,47 +46,106 @@ enum QuorumProbe {
     /** For the moment before a member is stopped, once all were asked with time. */
     static final Duration BRIEF = Duration.ofSeconds(3);
 
+    /** A member in a crash loop shows these for a moment, between two starts. */
+    private static final Set<MemberReason> TRANSIENT =
+            Set.of(
+                    MemberReason.CONNECTION_REFUSED,
+                    MemberReason.CONNECTION_CLOSED,
+                    MemberReason.PROCESS_NOT_FOUND);
+
+    private static final int MAX_ATTEMPTS = 3;
+
+    /** No shorter than the time for which the options of a running member are cached. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
     /**
-     * @param patience how long the read may take
+     * @param timeout how long each read may take
      */
-    static QuorumProbe at(HostAccess host, MemberAccess access, Duration patience)
+    static QuorumProbe at(HostAccess host, MemberAccess access, Duration timeout)
+            throws InterruptedException {
+        Optional<Failure> failure = read(host, access, timeout);
+        if (access.endpoint().isPresent()
+                && failure.filter(f -> !(f.reason() instanceof EtcdError)).isPresent()) {
+            // etcd itself did not answer, so the given address may be wrong.
+            QuorumProbe own = at(host, access.atItsOwn(), timeout);
+            // If only the given address is usable, wait long enough for etcd's own error.
+            boolean waitLonger =
+                    own.finding == Finding.UNKNOWN
+                            && failure.get().is(RpcReason.TIMEOUT)
+                            && timeout.compareTo(CERTAIN) < 0;
+            return waitLonger ? at(host, access, CERTAIN) : own;
+        }
+        for (int attempt = 1;
+                attempt < MAX_ATTEMPTS
+                        && failure.map(MemberReason::of).filter(TRANSIENT::contains).isPresent();
+                attempt++) {
+            host.pause(RETRY_INTERVAL);
+            failure = read(host, access, timeout);
+        }
+        return new QuorumProbe(
+                host.name(),
+                failure.map(QuorumProbe::classify).orElse(Finding.SERVES),
+                failure.map(Failure::getMessage).orElse(""));
+    }
+
+    private static Optional<Failure> read(HostAccess host, MemberAccess access, Duration timeout)
             throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, access)) {
-            var _ = rpc.read(patience);
-            return SERVES;
-        } catch (Failure refused) {
-            boolean answered =
-                    refused.why().startsWith(ETCD) || refused.why().equals("no answer in time");
-            // Else the address that was given may be wrong, and the member knows its own.
-            return answered || access.endpoint().isEmpty()
-                    ? of(refused)
-                    : at(host, access.atItsOwn(), patience);
+            var _ = rpc.read(timeout);
+            return Optional.empty();
+        } catch (Failure failure) {
+            return Optional.of(failure);
         }
+    }
+
+    static Finding classify(Failure failedRead) {
+        return switch (MemberReason.of(failedRead)) {
+            case NOT_RUNNING, NO_LEADER, TIMEOUT -> Finding.LOST;
+            // etcd asks the quorum first, and only then whether the client may read
+            // (server/etcdserver/v3_server.go, Range and Authenticate).
+            case LOGIN_NEEDED -> Finding.SERVES;
+            case LEARNER -> Finding.LEARNER;
+            // A process that refuses or drops our connection may be behind a firewall, or reject
+            // our certificate, and serve everybody else.
+            case CONNECTION_REFUSED,
+                    CONNECTION_CLOSED,
+                    TLS,
+                    NO_PERMISSION,
+                    UNIT_NOT_FOUND,
+                    PROCESS_NOT_FOUND,
+                    HOST_UNREACHABLE,
+                    UNKNOWN ->
+                    Finding.UNKNOWN;
+        };
+    }
+
+    boolean serves() {
+        return finding == Finding.SERVES;
     }
 
     /**
-     * The same from the reason why a read failed. etcd asks the quorum first, and only then whether
-     * the client may read (server/etcdserver/v3_server.go, Range and Authenticate).
+     * Whether this member may be stopped, once the probes of all members have allowed the restore.
      */
-    static QuorumProbe of(Failure refused) {
-        String why = refused.why();
-        // The journal of a member that has ended may have the same words, after others.
-        if (why.startsWith(ETCD) && REFUSALS.stream().anyMatch(why::contains)) {
-            return SERVES;
-        }
-        boolean unasked =
-                refused.kind() == Failure.Kind.INVALID
-                        || refused.kind() == Failure.Kind.REFUSED
-                        || why.contains(" expired on ")
-                        || why.matches("there is no (such file|/).*")
-                        || (why.startsWith("TLS: ") && !why.contains("does not answer"));
-        return unasked ? UNKNOWN : LOST;
+    boolean allowsStop() {
+        return finding == Finding.LOST || finding == Finding.LEARNER;
     }
 
-    /** The reason against a restore where members run that cannot be asked. */
-    static String unknown(List<String> hosts) {
-        return "the cluster may serve: a member runs on "
-                + String.join(", ", hosts)
-                + ", and its certificates or ours keep us from asking it";
+    /**
+     * The probes that leave open whether the cluster serves. Learners do unless a voter has told.
+     */
+    static List<QuorumProbe> inconclusive(List<QuorumProbe> probes) {
+        return probes.stream().allMatch(probe -> probe.finding == Finding.LEARNER)
+                ? probes
+                : probes.stream().filter(probe -> probe.finding == Finding.UNKNOWN).toList();
+    }
+
+    /** Explains why inconclusive probes block a restore. */
+    static String explain(List<QuorumProbe> inconclusive) {
+        return "the cluster may still serve: cannot check the quorum through %s: %s"
+                .formatted(
+                        inconclusive.stream()
+                                .map(QuorumProbe::host)
+                                .collect(Collectors.joining(", ")),
+                        inconclusive.getFirst().detail);
     }
 }

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import net.schmizz.sshj.common.Message;
 
 /** Restores a member of a new cluster from a snapshot. */
 public final class RestoreModule implements Module<RestoreArguments, RestoreModule.State> {
@@ -141,16 +142,16 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
             throws InterruptedException {
-        QuorumProbe quorum =
-                call.args().whileServing()
-                        ? QuorumProbe.LOST
-                        : QuorumProbe.at(host, call.args().access(), QuorumProbe.BRIEF);
-        return quorum == QuorumProbe.LOST
+        if (call.args().whileServing()) {
+            return new GuardVerdict.Allowed(ModuleCall.nothing());
+        }
+        QuorumProbe probe = QuorumProbe.at(host, call.args().access(), QuorumProbe.BRIEF);
+        return probe.allowsStop()
                 ? new GuardVerdict.Allowed(ModuleCall.nothing())
                 : new GuardVerdict.Denied(
-                        quorum == QuorumProbe.SERVES
+                        probe.serves()
                                 ? "the cluster serves by now"
-                                : QuorumProbe.unknown(List.of(host.name())),
+                                : QuorumProbe.explain(List.of(probe)),
                         QuorumProbe.ALL_THE_SAME,
                         ModuleCall.nothing());
     }

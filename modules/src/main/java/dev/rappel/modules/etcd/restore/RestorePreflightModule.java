@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import net.schmizz.sshj.common.Message;
 
 /**
  * Checks that a cluster can be restored from a snapshot on the hosts of a play; says which one, and
@@ -39,11 +39,11 @@ public final class RestorePreflightModule
     /**
      * The cluster as it was found.
      *
-     * @param unasked hosts with a member that may serve, and cannot be asked
+     * @param inconclusive the probes of members that may be serving
      */
-    record State(RestoredCluster cluster, List<String> unasked) {
+    record State(RestoredCluster cluster, List<QuorumProbe> inconclusive) {
         State {
-            unasked = List.copyOf(unasked);
+            inconclusive = List.copyOf(inconclusive);
         }
     }
 
@@ -122,15 +122,10 @@ public final class RestorePreflightModule
                         snapshot,
                         file.size(),
                         members,
-                        quorum.contains(QuorumProbe.SERVES),
+                        quorum.stream().anyMatch(QuorumProbe::serves),
                         call.args().whileServing(),
                         Instant.now());
-        return new State(
-                cluster,
-                IntStream.range(0, members.size())
-                        .filter(i -> quorum.get(i) == QuorumProbe.UNKNOWN)
-                        .mapToObj(i -> members.get(i).host())
-                        .toList());
+        return new State(cluster, QuorumProbe.inconclusive(quorum));
     }
 
     @Override
@@ -153,9 +148,9 @@ public final class RestorePreflightModule
                             + " snapshot was taken",
                     QuorumProbe.ALL_THE_SAME);
         }
-        if (!state.unasked.isEmpty() && !call.args().whileServing()) {
+        if (!state.inconclusive.isEmpty() && !call.args().whileServing()) {
             return new Change.Blocked<>(
-                    QuorumProbe.unknown(state.unasked),
+                    QuorumProbe.explain(state.inconclusive),
                     "see etcd-health.yml; " + QuorumProbe.ALL_THE_SAME);
         }
         return new Change.Some<>(warnings(cluster), state, Set.of());

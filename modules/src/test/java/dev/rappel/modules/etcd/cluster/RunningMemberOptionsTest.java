@@ -61,23 +61,35 @@ final class RunningMemberOptionsTest {
                         "systemctl status etcd", "systemctl reset-failed etcd && systemctl start");
     }
 
+    @Test
+    void only_a_unit_that_systemd_reports_as_down_counts_as_not_running() {
+        assertThat(MemberReason.of(down("inactive"))).isEqualTo(MemberReason.NOT_RUNNING);
+        assertThat(MemberReason.of(down("activating"))).isEqualTo(MemberReason.NOT_RUNNING);
+        assertThat(MemberReason.of(down("active"))).isEqualTo(MemberReason.PROCESS_NOT_FOUND);
+        assertThat(MemberReason.of(query("false", "", ""))).isEqualTo(MemberReason.UNKNOWN);
+    }
+
     private static Failure down(String state) {
         return down(state, TOO_OLD);
     }
 
     private static Failure down(String state, String log) {
+        return query("echo MainPID=0", state, log);
+    }
+
+    private static Failure query(String show, String state, String log) {
         LocalHost host =
                 new LocalHost() {
                     @Override
                     public ScriptResult run(Script script) throws InterruptedException {
                         String before =
                                 """
-                                systemctl() { case $1 in show) echo MainPID=0 ;; *) echo %s ;; esac; }
+                                systemctl() { case $1 in show) %s ;; *) echo %s ;; esac; }
                                 journalctl() { cat <<'X'
                                 %sX
                                 }
                                 """
-                                        .formatted(state, log);
+                                        .formatted(show, state, log);
                         return super.run(
                                 new Script(
                                         before + script.text(),

@@ -11,7 +11,9 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.LocalHost;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.rpc.RpcReason;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -74,26 +76,52 @@ final class QuorumProbeTest {
     }
 
     @Test
-    void a_read_that_failed_for_its_certificates_tells_nothing() {
-        assertThat(seen("TLS: the client's certificate has expired"))
-                .isEqualTo(QuorumProbe.UNKNOWN);
-        assertThat(seen("/etc/etcd/server.crt expired on 2026-12-01T00:00:00Z"))
-                .isEqualTo(QuorumProbe.UNKNOWN);
-        assertThat(seen("TLS: the member accepts connections, but does not answer"))
-                .isEqualTo(QuorumProbe.LOST);
-        assertThat(seen("there is no such file")).isEqualTo(QuorumProbe.UNKNOWN);
-        assertThat(seen("there is no unit etcd")).isEqualTo(QuorumProbe.LOST);
-        assertThat(seen("the unit etcd has no process")).isEqualTo(QuorumProbe.LOST);
+    void an_error_that_is_not_understood_is_no_evidence() throws Exception {
+        member.refusal = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
+        assertThat(verdict())
+                .isInstanceOfSatisfying(
+                        GuardVerdict.Denied.class,
+                        denied ->
+                                assertThat(denied.why())
+                                        .contains("may still serve", "too many requests"));
+        member.refusal = Status.UNAVAILABLE.withDescription("etcdserver: leader changed");
+        assertThat(verdict()).isInstanceOf(GuardVerdict.Denied.class);
     }
 
-    /** As after somebody has restored its data by hand, as root. */
     @Test
-    void a_journal_that_speaks_of_permissions_is_no_answer() {
+    void a_running_member_that_refuses_or_drops_the_connection_may_be_serving() throws Exception {
+        member.refusal = Status.UNAVAILABLE.withDescription("io exception");
+        HostAccess host = running();
+        assertThat(probe(host).finding()).isEqualTo(QuorumProbe.Finding.UNKNOWN);
+        server.shutdownNow().awaitTermination();
+        assertThat(probe(host).finding()).isEqualTo(QuorumProbe.Finding.UNKNOWN);
+    }
+
+    @Test
+    void the_wording_of_a_failure_decides_nothing() {
+        Failure failure = Failure.of(Failure.Kind.FAILED, "no read");
+        assertThat(QuorumProbe.classify(failure.why("no answer in time")))
+                .isEqualTo(QuorumProbe.Finding.UNKNOWN);
         assertThat(
-                        seen(
-                                "the unit etcd has no process: cannot open database: open"
-                                        + " /var/lib/etcd/member/snap/db: permission denied"))
-                .isEqualTo(QuorumProbe.LOST);
+                        QuorumProbe.classify(
+                                failure.reason(MemberReason.NOT_RUNNING)
+                                        .why("etcdserver: permission denied")))
+                .isEqualTo(QuorumProbe.Finding.LOST);
+        assertThat(QuorumProbe.classify(failure.reason(RpcReason.TLS)))
+                .isEqualTo(QuorumProbe.Finding.UNKNOWN);
+        assertThat(QuorumProbe.classify(failure.reason(RpcReason.TIMEOUT)))
+                .isEqualTo(QuorumProbe.Finding.LOST);
+    }
+
+    @Test
+    void a_learner_may_be_stopped_but_does_not_show_that_the_quorum_is_lost() throws Exception {
+        member.refusal =
+                Status.UNAVAILABLE.withDescription("etcdserver: rpc not supported for learner");
+        QuorumProbe learner = probe(running());
+        QuorumProbe voter = new QuorumProbe("h2", QuorumProbe.Finding.LOST, "");
+        assertThat(learner.allowsStop()).isTrue();
+        assertThat(QuorumProbe.inconclusive(List.of(learner))).containsExactly(learner);
+        assertThat(QuorumProbe.inconclusive(List.of(learner, voter))).isEmpty();
     }
 
     /** As with http:// for a member that has TLS, or with the port for other members. */
@@ -112,19 +140,26 @@ final class QuorumProbeTest {
                         }
                     });
             for (String wrong :
-                    List.of("http://127.0.0.1:" + other.getLocalPort(), "127.0.0.1:2379")) {
-                assertThat(QuorumProbe.at(running(), access(wrong), Duration.ofSeconds(9)))
-                        .isEqualTo(QuorumProbe.SERVES);
+                    List.of(
+                            "http://127.0.0.1:" + other.getLocalPort(),
+                            "127.0.0.1:" + other.getLocalPort())) {
+                assertThat(
+                                QuorumProbe.at(running(), access(wrong), Duration.ofSeconds(9))
+                                        .finding())
+                        .isEqualTo(QuorumProbe.Finding.SERVES);
             }
         }
     }
 
     /** A host whose systemd tells how the member runs. */
     private HostAccess running() {
+        String url = "http://127.0.0.1:" + server.getPort();
         return new LocalHost() {
             @Override
+            public void pause(Duration time) {}
+
+            @Override
             public ScriptResult run(Script script) {
-                String url = "http://127.0.0.1:" + server.getPort();
                 return new ScriptResult(
                         0, "7 7\n/\nenv\nargs\netcd\n--listen-client-urls\n" + url + "\n", "");
             }
@@ -142,8 +177,8 @@ final class QuorumProbeTest {
                 Optional.empty());
     }
 
-    private static QuorumProbe seen(String why) {
-        return QuorumProbe.of(Failure.of(Failure.Kind.FAILED, "no read").why(why));
+    private static QuorumProbe probe(HostAccess host) throws InterruptedException {
+        return QuorumProbe.at(host, MemberAccess.OF_MEMBERS, Duration.ofSeconds(9));
     }
 
     private GuardVerdict verdict() throws Exception {
