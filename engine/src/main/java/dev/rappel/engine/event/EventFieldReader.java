@@ -102,7 +102,13 @@ record EventFieldReader(JsonNode node) {
         Value.Fields seen = fields("seen");
         return truth("allowed")
                 ? new GuardVerdict.Allowed(seen)
-                : new GuardVerdict.Denied(text("why"), text("help"), seen);
+                : new GuardVerdict.Denied(
+                        node.has("reason")
+                                ? word("reason", GuardVerdict.Reason.class)
+                                : GuardVerdict.Reason.PRECONDITION,
+                        text("why"),
+                        text("help"),
+                        seen);
     }
 
     Optional<Failure> someFailure(String field) {

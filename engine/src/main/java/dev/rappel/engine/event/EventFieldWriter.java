@@ -146,7 +146,10 @@ final class EventFieldWriter {
         switch (verdict) {
             case GuardVerdict.Allowed _ -> truth("allowed", true);
             case GuardVerdict.Denied denied ->
-                    truth("allowed", false).text("why", denied.why()).text("help", denied.help());
+                    truth("allowed", false)
+                            .word("reason", denied.reason())
+                            .text("why", denied.why())
+                            .text("help", denied.help());
         }
         return value("seen", verdict.seen());
     }

@@ -1,30 +1,64 @@
 package dev.rappel.engine.module;
 
 import dev.rappel.engine.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /** A guard's decision about a disruption, with the values that it saw. */
 public sealed interface GuardVerdict {
-    /**
-     * The values that were seen, by name; kept in the journal as proof. Where anything was, no
-     * other host that goes {@link HostAccess#partitionHosts} with this one is interrupted until
-     * what was allowed has ended.
-     */
+    /** Allows a disruption whatever happens on other hosts. */
+    Allowed UNCONDITIONAL = new Allowed(ModuleCall.nothing(), false, List.of());
+
+    /** The observed values by name, kept in the journal as evidence. No decision reads them. */
     Value.Fields seen();
 
-    /** Allows the disruption now; a moment later the guard must be asked again. */
-    record Allowed(Value.Fields seen) implements GuardVerdict {}
+    /**
+     * Allows the disruption now; a moment later the guard must be asked again.
+     *
+     * @param exclusive whether the verdict holds only while no peer is interrupted
+     * @param warnings what the operator should know about the disruption
+     */
+    record Allowed(Value.Fields seen, boolean exclusive, List<String> warnings)
+            implements GuardVerdict {
+        public Allowed {
+            warnings = List.copyOf(warnings);
+        }
+
+        /** A verdict that relies on the host's peers staying up. */
+        public Allowed(Value.Fields seen) {
+            this(seen, true, List.of());
+        }
+    }
 
     /**
-     * Forbids the disruption. No flag and no retry gets around it.
+     * Forbids the disruption.
      *
-     * @param remedy what the module can do about it itself, so that the guard may say yes when it
-     *     is asked again; no client notices it, and nobody would take it back
+     * @param remedy an act that removes the reason, after which the guard is asked again; clients
+     *     do not notice it, and it is never rolled back
      */
-    record Denied(String why, String help, Value.Fields seen, Optional<Act> remedy)
+    record Denied(Reason reason, String why, String help, Value.Fields seen, Optional<Act> remedy)
             implements GuardVerdict {
-        public Denied(String why, String help, Value.Fields seen) {
-            this(why, help, seen, Optional.empty());
+        public Denied(Reason reason, String why, String help, Value.Fields seen) {
+            this(reason, why, help, seen, Optional.empty());
         }
+
+        /** A denial by a precondition of the module or the play. */
+        public Denied(String why, String help, Value.Fields seen) {
+            this(Reason.PRECONDITION, why, help, seen);
+        }
+    }
+
+    /** Why a disruption is denied. */
+    enum Reason {
+        /** Other members are unhealthy; they may recover. */
+        PEERS_UNHEALTHY,
+        /** The cluster is too small to spare a member, or would be after the planned stops. */
+        TOO_FEW_MEMBERS,
+        /** The member leads the cluster. */
+        LEADER,
+        /** The guard cannot query the cluster. */
+        UNKNOWN_STATE,
+        /** Another condition of the module or the play does not hold. */
+        PRECONDITION
     }
 }

@@ -164,7 +164,7 @@ public interface Module<A extends Record, S> {
             throw new IllegalStateException(
                     spec().name() + " has no guard and declares no disruption for: " + act.line());
         }
-        return new GuardVerdict.Allowed(ModuleCall.nothing());
+        return GuardVerdict.UNCONDITIONAL;
     }
 
     /**

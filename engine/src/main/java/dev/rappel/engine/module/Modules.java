@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** All modules that a playbook can name. */
@@ -34,13 +35,36 @@ public final class Modules {
 
     private final SortedMap<String, ModuleRegistration> byName;
 
-    private Modules(SortedMap<String, ModuleRegistration> byName) {
+    private final Supplier<List<ServiceGuard>> guards;
+
+    private Modules(
+            SortedMap<String, ModuleRegistration> byName, Supplier<List<ServiceGuard>> guards) {
+        this.guards = guards;
         this.byName = Collections.unmodifiableSortedMap(byName);
     }
 
-    /** Every module on the class path. */
+    /** Every module and service guard on the class path. */
     public static Modules installed() {
-        return from(ServiceLoader.load(ModuleSource.class));
+        return new Modules(
+                from(ServiceLoader.load(ModuleSource.class)).byName, () -> InstalledGuards.ALL);
+    }
+
+    /** Loaded on first use: most commands interrupt nothing. */
+    private static final class InstalledGuards {
+        static final List<ServiceGuard> ALL =
+                ServiceLoader.load(ServiceGuard.class).stream()
+                        .map(ServiceLoader.Provider::get)
+                        .toList();
+    }
+
+    /** Returns the same modules with these service guards. */
+    public Modules guardedBy(List<ServiceGuard> others) {
+        List<ServiceGuard> copy = List.copyOf(others);
+        return new Modules(byName, () -> copy);
+    }
+
+    public List<ServiceGuard> guards() {
+        return guards.get();
     }
 
     /**
@@ -63,7 +87,7 @@ public final class Modules {
                 origin.put(name, source.name());
             }
         }
-        return new Modules(found);
+        return new Modules(found, List::of);
     }
 
     /**

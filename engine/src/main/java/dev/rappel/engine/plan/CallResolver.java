@@ -92,6 +92,16 @@ public final class CallResolver {
         return earlier.getOrDefault(task, Set.of()).contains(host);
     }
 
+    /** The modules and service guards that tasks are resolved against. */
+    public Modules modules() {
+        return modules;
+    }
+
+    /** The registry of values to mask. */
+    KnownSecrets secrets() {
+        return secrets;
+    }
+
     /** A module that tells a fact of a host, for those who miss it. */
     Optional<String> publisher(String fact) {
         return modules.names().stream()
@@ -298,6 +308,17 @@ public final class CallResolver {
             }
         }
         return all;
+    }
+
+    /** Root if a task of the play runs as root on the host, otherwise the login user. */
+    public RunAs privilegedRights(Play play, Host host) {
+        RunAs root = RunAs.of(ROOT);
+        NameBindings names =
+                play.names().bindings(host, List.of(), _ -> new NameBindings.Unknown());
+        return play.tasks().stream()
+                        .anyMatch(task -> rights(task.become(), host.name(), names).equals(root))
+                ? root
+                : RunAs.LOGIN;
     }
 
     private RunAs rights(BecomeSettings become, String on, NameBindings names) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Makes a plan: observes every host for every task, without changing anything, and lets each task
@@ -41,6 +42,12 @@ public final class Planner {
     /** Those that are planned, and the one that is being planned. */
     private final List<Play> plays = new ArrayList<>();
 
+    private final DisruptionPlanner disruptions;
+
+    /** The calls of the current play that interrupt or start something, by host. */
+    private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls =
+            new ConcurrentHashMap<>();
+
     private volatile boolean changes;
     private volatile boolean unforeseen;
     private volatile boolean speaks;
@@ -57,6 +64,7 @@ public final class Planner {
         this.ordering = ordering;
         this.forks = forks;
         this.parallel = new Parallel(forks);
+        this.disruptions = new DisruptionPlanner(parallel);
     }
 
     /**
@@ -75,6 +83,7 @@ public final class Planner {
 
     private PlayPlan plan(Play play, int number) throws Failure, InterruptedException {
         plays.add(play);
+        disruptingCalls.clear();
         HostPartitions parts = HostPartitions.of(play, inventory, world);
         List<String> order = play.hosts();
         if (play.strategy().rolls()) {
@@ -94,13 +103,37 @@ public final class Planner {
                 }
             }
         }
-        return new PlayPlan(
-                number,
-                play.title(),
-                StrategySummary.sentence(play),
-                play.strategy().rolls(),
-                order,
-                tasks);
+        PlayPlan plan =
+                new PlayPlan(
+                        number,
+                        play.title(),
+                        StrategySummary.sentence(play),
+                        play.strategy().rolls(),
+                        order,
+                        tasks,
+                        play.allowOutage(),
+                        List.of());
+        return disruptions.guard(
+                plan,
+                new MemberFinder(calls, play, world),
+                parts,
+                disruptingCalls,
+                (host, rights) ->
+                        PrefetchedHost.nothing(hosts(List.of(host)).getFirst())
+                                .seen(
+                                        hosts.to(host, rights),
+                                        rights,
+                                        () -> together(host, rights, parts)),
+                partition -> tiers(play, partition));
+    }
+
+    /** Splits ordered hosts before those that the strategy's {@code last} selects. */
+    private List<List<String>> tiers(Play play, List<String> ordered) {
+        try {
+            return new StrategyHostSorter(inventory).decide(play, ordered, world).tiers();
+        } catch (Failure unknownYet) {
+            return List.of(ordered);
+        }
     }
 
     /** Before anything has run, what the order depends on may not be known: then as written. */
@@ -133,7 +166,8 @@ public final class Planner {
                         .toList();
         boolean afterChanges = changes;
         List<HostTurns> hostTurns =
-                parallel.map(doing, host -> turns(play, task, host, parts, ahead, afterChanges));
+                parallel.map(
+                        doing, host -> turns(play, task, number, host, parts, ahead, afterChanges));
         // Only now: a plan does not depend on which host was asked first.
         hostTurns.forEach(host ->
                 host.acts()
@@ -216,19 +250,8 @@ public final class Planner {
         }
         return parts.names().stream()
                 .map(part -> hosts.stream().filter(parts.hosts(part)::contains).toList())
-                .flatMap(part -> batches(play, part).stream())
+                .flatMap(part -> play.strategy().batches(part).stream())
                 .toList();
-    }
-
-    private static List<List<String>> batches(Play play, List<String> part) {
-        List<List<String>> batches = new ArrayList<>();
-        int gone = 0;
-        while (gone < part.size()) {
-            int next = play.strategy().next(batches.size(), part.size(), part.size() - gone);
-            batches.add(part.subList(gone, gone + next));
-            gone += next;
-        }
-        return batches;
     }
 
     /** The hosts that do a task, as far as that can be told before a run. */
@@ -268,6 +291,7 @@ public final class Planner {
     private HostTurns turns(
             Play play,
             Task task,
+            int number,
             String name,
             HostPartitions parts,
             TaskPrefetch ahead,
@@ -280,8 +304,9 @@ public final class Planner {
         HostTurns all = new HostTurns(new ArrayList<>(), new HashMap<>());
         PrefetchedHost known = ahead.at(host);
         for (CallResolver.Turn begins : known.turns(play, task, calls)) {
+            CallResolution resolved = begins.prepare(world.seen(name));
             PlannedCallResult turn =
-                    switch (begins.prepare(world.seen(name))) {
+                    switch (resolved) {
                         case CallResolution.Ready<?, ?> ready ->
                                 ready(
                                         ready,
@@ -305,6 +330,15 @@ public final class Planner {
                                         ? PlannedCallResult.later(diagnostic.title())
                                         : PlannedCallResult.of(wrong(task, diagnostic));
                     };
+            if (resolved instanceof CallResolution.Ready<?, ?> ready
+                    && turn.outcome() instanceof PlannedOutcome.Acts outcome
+                    && DisruptionPlanner.Call.isRelevant(outcome.acts())) {
+                disruptingCalls
+                        .computeIfAbsent(name, _ -> new ArrayList<>())
+                        .add(
+                                new DisruptionPlanner.Call(
+                                        number, all.turns().size(), ready, outcome.acts()));
+            }
             learn(task, name, turn);
             all.turns().add(turn);
         }

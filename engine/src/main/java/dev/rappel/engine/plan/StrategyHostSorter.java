@@ -40,6 +40,11 @@ public final class StrategyHostSorter implements HostSorter {
             hosts = List.copyOf(hosts);
             last = List.copyOf(last);
         }
+
+        /** The hosts that do not go last, then those that do. */
+        public List<List<String>> tiers() {
+            return List.of(hosts.subList(0, hosts.size() - last.size()), last);
+        }
     }
 
     private record Ranked(String host, boolean last, Optional<Value> rank) {}

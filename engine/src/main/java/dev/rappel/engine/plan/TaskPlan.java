@@ -47,6 +47,10 @@ public record TaskPlan(
         public HostOutlook {
             turns = List.copyOf(turns);
         }
+
+        HostOutlook withTurns(List<PlannedOutcome> others) {
+            return new HostOutlook(host, others);
+        }
     }
 
     /** Whether it goes on only once a person has answered. */
@@ -60,5 +64,9 @@ public record TaskPlan(
 
     public Optional<HostOutlook> on(String host) {
         return outlooks.stream().filter(o -> o.host().equals(host)).findFirst();
+    }
+
+    TaskPlan withOutlooks(List<HostOutlook> others) {
+        return new TaskPlan(number, title, module, where, follows, changedEarlier, others);
     }
 }

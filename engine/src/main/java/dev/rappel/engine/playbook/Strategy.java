@@ -2,6 +2,7 @@ package dev.rappel.engine.playbook;
 
 import dev.rappel.engine.expr.Expression;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,6 +52,23 @@ public record Strategy(
     /** Whether hosts go one batch after the other. */
     public boolean rolls() {
         return !serial.isEmpty();
+    }
+
+    /** Splits the hosts of a partition into its batches. */
+    public List<List<String>> batches(List<String> hosts) {
+        List<List<String>> batches = new ArrayList<>();
+        int done = 0;
+        while (done < hosts.size()) {
+            int size = next(batches.size(), hosts.size(), hosts.size() - done);
+            batches.add(hosts.subList(done, done + size));
+            done += size;
+        }
+        return batches;
+    }
+
+    /** Whether every batch of a partition with this many hosts has a single host. */
+    public boolean isSerial(int all) {
+        return serial.isEmpty() ? all == 1 : serial.stream().allMatch(batch -> batch.of(all) == 1);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -75,6 +76,9 @@ public final class PlanText {
             end.append(" What follows from the rest is known later.");
         }
         StringBuilder line = new StringBuilder(style.paint(Ink.BOLD, end.toString()));
+        if (plan.plays().stream().anyMatch(PlayPlan::allowsOutage)) {
+            line.append("  ").append(style.paint(Ink.ERROR, "OUTAGE ALLOWED."));
+        }
         saved.ifPresent(file -> {
             line.append("  Saved: ").append(style.text(file));
             if (blocked == 0) {
@@ -105,11 +109,43 @@ public final class PlanText {
         if (!play.policy().isBlank()) {
             lines.add("  " + style.line(play.policy()));
         }
+        if (play.allowsOutage()) {
+            lines.add(
+                    "  "
+                            + style.paint(Ink.ERROR, "! OUTAGE ALLOWED")
+                            + style.text(
+                                    ": allow_outage turns the service guards off; clusters may lose their quorum"));
+        }
+        play.clusters().forEach(cluster -> cluster(cluster, lines));
         List<List<String>> blocks = play.rolls() ? byHost(play) : byTask(play);
         blocks.forEach(lines::addAll);
         if (blocks.stream().allMatch(List::isEmpty)) {
             lines.add("  " + style.paint(Ink.FAINT, "nothing to do"));
         }
+    }
+
+    private void cluster(GuardedCluster cluster, List<String> lines) {
+        String name = cluster.service() + cluster.id().map(id -> " cluster " + id).orElse("");
+        String order = cluster.hosts().size() == 1 ? "interrupts " : "one member at a time: ";
+        String leader =
+                cluster.leader()
+                        .map(host -> "; " + host + " transfers leadership first")
+                        .orElse("");
+        lines.add(
+                "  "
+                        + style.line(
+                                "guard of "
+                                        + name
+                                        + ": "
+                                        + order
+                                        + String.join(", ", cluster.hosts())
+                                        + leader));
+        cluster.warnings()
+                .forEach(warning ->
+                        lines.add(
+                                "  "
+                                        + style.paint(Ink.WARNING, "warning")
+                                        + style.line(": " + warning)));
     }
 
     /** Lists all of a host, then the next one; for plays whose hosts go one after the other. */

@@ -24,4 +24,7 @@ sealed interface AttemptResult {
      * @param again whether another try may have more luck; never where a guard said no
      */
     record Failed(Failure failure, boolean again) implements AttemptResult {}
+
+    /** Nothing was done: the change interrupts a cluster member and must wait for its turn. */
+    record Deferred() implements AttemptResult {}
 }

@@ -1,52 +1,50 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.HostPartitions;
-import dev.rappel.engine.plan.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Task;
 import dev.rappel.engine.text.Failure;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The tasks of a play on the hosts of one batch, task by task, the hosts side by side. When a host
- * fails, the others finish the task they are at, the host that failed is put back, and nothing is
- * begun any more. Other hosts keep what was done there where all their tasks are done; those that
- * are {@link UnfinishedHostRollback} are put back too.
+ * The tasks of a play on the hosts of one batch, in the order of a {@link BatchSchedule}. When a
+ * host fails, the others finish the task they are at, the host that failed is put back, and nothing
+ * is begun any more. Other hosts keep what was done there where all their tasks are done; those
+ * that are {@link UnfinishedHostRollback} are put back too.
  */
 final class BatchRun {
+    private final PlayGuards guards;
     private final RunContext context;
     private final Play play;
     private final PlayPlan plan;
     private final HostPartitions parts;
     private final List<String> hosts;
 
-    BatchRun(
-            RunContext context,
-            Play play,
-            PlayPlan plan,
-            HostPartitions parts,
-            List<String> hosts) {
-        this.context = context;
-        this.play = play;
-        this.plan = plan;
-        this.parts = parts;
+    BatchRun(PlayGuards guards, List<String> hosts) {
+        this.guards = guards;
+        this.context = guards.context();
+        this.play = guards.play();
+        this.plan = guards.plan();
+        this.parts = guards.partitions();
         this.hosts = List.copyOf(hosts);
     }
 
     /** Runs the batch; returns the hosts that failed. */
     List<HostFailure> run() throws InterruptedException {
         context.prompts().together(hosts);
-        for (int number = 0; number < play.tasks().size(); number++) {
-            List<HostFailure> wrong = task(play.tasks().get(number), number);
-            if (!wrong.isEmpty()) {
-                return wrong;
-            }
+        BatchSchedule schedule = new BatchSchedule(guards, hosts);
+        Optional<BatchSchedule.Failures> failures = schedule.run();
+        if (failures.isPresent()) {
+            hosts.stream()
+                    .filter(schedule::isDone)
+                    .forEach(host ->
+                            finish(host)
+                                    .forEach(change ->
+                                            context.stays(change, "is needed by others")));
+            return putBack(failures.get().hosts(), failures.get().task());
         }
         new StartedServicesCheck(context).settle(hosts);
         hosts.forEach(this::finish);
@@ -64,46 +62,6 @@ final class BatchRun {
         List<HostFailure> ended = new StartedServicesCheck(context).ended(hosts);
         ended.forEach(wrong -> context.changes().reopen(wrong.host(), plan.number()));
         return context.parallel().each(ended, wrong -> putBack(wrong, false));
-    }
-
-    private List<HostFailure> task(Task task, int number) throws InterruptedException {
-        context.stop().check();
-        hosts.forEach(host ->
-                IncludeConditionEvaluator.enter(
-                        play, number, context.host(host), context.values()));
-        List<String> doing = task.runOnce() ? List.of(once(task)) : hosts;
-        List<HostResult> ends = context.parallel().each(doing, host -> one(task, number, host));
-        List<HostFailure> wrong = new ArrayList<>();
-        boolean stopped = false;
-        for (HostResult end : ends) {
-            switch (end) {
-                case HostResult.Well _ -> {}
-                case HostResult.Stopped _ -> stopped = true;
-                case HostResult.Failed(String host, Failure failure) ->
-                        wrong.add(new HostFailure(host, failure, Optional.empty(), false));
-            }
-        }
-        if (!wrong.isEmpty()) {
-            if (number == play.tasks().size() - 1) {
-                for (String host : hosts) {
-                    // One that has no part in a task with run_once has done all of its own.
-                    int turn = doing.indexOf(host);
-                    if (turn < 0 || ends.get(turn) instanceof HostResult.Well) {
-                        finish(host).forEach(b -> context.stays(b, "is needed by others"));
-                    }
-                }
-            }
-            return putBack(wrong, number);
-        }
-        if (stopped) {
-            throw new InterruptedException();
-        }
-        return List.of();
-    }
-
-    private String once(Task task) {
-        List<Host> all = hosts.stream().map(context::host).toList();
-        return IncludeConditionEvaluator.once(play, task, all, context.values()).name();
     }
 
     /** Puts failed hosts back, and those that are half-way beside them, side by side. */
@@ -161,22 +119,5 @@ final class BatchRun {
         return away && stuck.get().kind() == Failure.Kind.UNREACHABLE
                 ? wrong.left(begun)
                 : wrong.stuck(stuck.get(), begun);
-    }
-
-    /** Never throws: one host must not break off the others in their middle. */
-    private HostResult one(Task task, int number, String host) {
-        try {
-            HostTaskRun run = new HostTaskRun(context, play, plan, parts, task, number, host);
-            Optional<Failure> failed = run.run();
-            if (failed.isPresent()) {
-                return new HostResult.Failed(host, failed.get());
-            }
-            for (String learner : task.runOnce() ? hosts : List.of(host)) {
-                run.learnt().forEach((name, value) -> context.values().put(learner, name, value));
-            }
-            return new HostResult.Well();
-        } catch (InterruptedException stopped) {
-            return new HostResult.Stopped();
-        }
     }
 }

@@ -3,7 +3,6 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -16,7 +15,7 @@ import java.util.function.Consumer;
 final class DisruptionMutex {
     private static final Duration SOON = Duration.ofSeconds(1);
 
-    private final Map<List<String>, Part> parts = new HashMap<>();
+    private final Map<Object, Part> parts = new HashMap<>();
 
     private static final class Part {
         private final ReentrantLock lock = new ReentrantLock(true);
@@ -60,15 +59,14 @@ final class DisruptionMutex {
     /**
      * Waits until no other host of the part is interrupted.
      *
-     * @param together the hosts of the part
+     * @param scope what the hosts have in common: their partition or their cluster
      * @param host the one that is to be interrupted
      * @param says gets what is waited for, where that lasts
      */
-    Held take(List<String> together, String host, Consumer<String> says)
-            throws InterruptedException {
+    Held take(Object scope, String host, Consumer<String> says) throws InterruptedException {
         Part part;
         synchronized (parts) {
-            part = parts.computeIfAbsent(List.copyOf(together), _ -> new Part());
+            part = parts.computeIfAbsent(scope, _ -> new Part());
         }
         String told = "";
         while (!part.lock.tryLock(SOON.toMillis(), TimeUnit.MILLISECONDS)) {

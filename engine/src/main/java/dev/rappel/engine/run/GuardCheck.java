@@ -3,84 +3,94 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CallResolution;
-import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
- * Asks a module's guard before each disruption of a turn. Where it looked at other hosts, these are
- * not interrupted until the turn has ended: two hosts that ask at the same moment would both be
- * told that the other one is there.
+ * Asks the guards before each disruption of a turn: the play's and the module's, then the guard of
+ * every affected service. Two hosts that ask at the same moment would each be told that the other
+ * is up, so the partition or the cluster stays locked while an exclusive verdict is in use.
  */
 final class GuardCheck implements AutoCloseable {
-    /**
-     * The most remedies for one act: a problem that returns each time is somebody's doing, and that
-     * is for a person to end.
-     */
-    private static final int REMEDIES = 3;
+    /** A problem that returns after this many remedies needs an operator. */
+    private static final int MAX_REMEDIES = 3;
 
     private final RunContext context;
-    private final HostPartitions parts;
+    private final TaskGuards services;
     private final Event.TaskPlace place;
     private final CallResolution.Ready<?, ?> ready;
-    private Optional<DisruptionMutex.Held> part = Optional.empty();
+    private final IdentityHashMap<Act, List<AffectedMember>> membersByAct = new IdentityHashMap<>();
+    private final List<DisruptionMutex.Held> clusterLocks = new ArrayList<>();
+    private Optional<DisruptionMutex.Held> partitionLock = Optional.empty();
 
-    /** Looks whether it may be done now. */
+    /** Queries whether an act may be performed now. */
     @FunctionalInterface
     interface Guard {
         GuardVerdict verdict() throws Failure, InterruptedException;
     }
 
-    /** Does what a guard named as the remedy for its no. */
+    /** Performs the act that a guard named as its remedy. */
     @FunctionalInterface
     interface Remedy {
-        Value.Fields act(Act act) throws Failure, InterruptedException;
+        void act(Act act) throws Failure, InterruptedException;
     }
 
-    GuardCheck(
-            RunContext context,
-            HostPartitions parts,
-            Event.TaskPlace place,
-            CallResolution.Ready<?, ?> ready) {
-        this.context = context;
-        this.parts = parts;
-        this.place = place;
+    GuardCheck(TaskGuards services, CallResolution.Ready<?, ?> ready) {
+        this.context = services.play().context();
+        this.services = services;
+        this.place = services.place();
         this.ready = ready;
     }
 
+    /** Finds the members that the acts interrupt; false if the host must wait for its turn. */
+    boolean requestTurn(List<Act> acts) throws Failure, InterruptedException {
+        List<AffectedMember> all = new ArrayList<>();
+        for (Act act : acts) {
+            List<AffectedMember> members =
+                    context.stop()
+                            .breakable(() ->
+                                    services.affectedBy(MemberFinder.guardedTargets(act), ready));
+            membersByAct.put(act, members);
+            all.addAll(members);
+        }
+        return services.batch().requestTurn(place.host(), all);
+    }
+
     /**
-     * Empty when it may be done.
+     * Returns the refusal, or empty if the act may be performed.
      *
-     * @param number the act's, counted from 0
+     * @param number the act's position in its change, from 0
      */
     Optional<AttemptResult> ask(
-            int number, Act act, StartedChange begun, Guard guard, Remedy remedy)
+            int number, Act act, StartedChange change, Guard guard, Remedy remedy)
             throws Failure, InterruptedException {
-        if (part.isEmpty()) {
-            context.stop().breakable(this::awaitOthers);
+        if (partitionLock.isEmpty()) {
+            releaseClusters(); // the partition is always locked first
+            context.stop().breakable(this::lockPartition);
         }
-        GuardVerdict verdict = guard.verdict();
-        for (int i = 0;
-                i < REMEDIES
-                        && verdict instanceof GuardVerdict.Denied(var why, var _, var _, var first)
-                        && first.isPresent();
-                i++) {
-            says(why);
-            remedy(number, first.get(), remedy);
-            verdict = guard.verdict();
-        }
-        if (verdict.seen().fields().isEmpty()) {
-            // It looked at nothing that another host could change.
-            close();
-        } else {
-            begun.guarded();
+        GuardVerdict verdict = withRemedies(number, guard, remedy);
+        if (verdict instanceof GuardVerdict.Allowed allowed) {
+            if (allowed.exclusive()) {
+                change.guarded();
+            } else {
+                releasePartition();
+            }
+            verdict = askServices(number, membersOf(act), allowed);
         }
         context.tell(new Event.GuardAsked(context.now(), place, act, verdict));
         return switch (verdict) {
             case GuardVerdict.Allowed _ -> Optional.empty();
-            case GuardVerdict.Denied(String why, String help, var _, var _) ->
+            case GuardVerdict.Denied denied ->
                     Optional.of(
                             new AttemptResult.Failed(
                                     Failure.of(
@@ -89,56 +99,131 @@ final class GuardCheck implements AutoCloseable {
                                                             + ": "
                                                             + act.line()
                                                             + " is not safe now")
-                                            .why(why)
-                                            .help(help),
+                                            .why(denied.why())
+                                            .help(denied.help()),
                                     false));
         };
     }
 
-    /** One that fails leaves the guard's no as it is, and that is what the run then stops for. */
+    private GuardVerdict askServices(
+            int number, List<AffectedMember> members, GuardVerdict.Allowed own)
+            throws Failure, InterruptedException {
+        if (members.isEmpty()) {
+            return own;
+        }
+        PlayGuards play = services.play();
+        if (clusterLocks.isEmpty()) {
+            context.stop()
+                    .breakable(() -> {
+                        play.lockClusters(place, members, clusterLocks);
+                        return true;
+                    });
+        }
+        SequencedMap<String, Value> seen = new LinkedHashMap<>(own.seen().fields());
+        for (AffectedMember member : members) {
+            GuardVerdict verdict =
+                    withRemedies(
+                            number,
+                            () ->
+                                    context.stop()
+                                            .breakable(() ->
+                                                    play.canSpare(
+                                                            place,
+                                                            member,
+                                                            ServiceMember.Purpose.ACT)),
+                            remedy ->
+                                    member.member()
+                                            .prepare(
+                                                    play.host(
+                                                            place, member.host(), member.rights()),
+                                                    remedy));
+            if (verdict instanceof GuardVerdict.Denied) {
+                return verdict;
+            }
+            seen.put(member.service(), verdict.seen());
+        }
+        return new GuardVerdict.Allowed(new Value.Fields(seen));
+    }
+
+    private GuardVerdict withRemedies(int number, Guard guard, Remedy remedy)
+            throws Failure, InterruptedException {
+        GuardVerdict verdict = guard.verdict();
+        for (int i = 0;
+                i < MAX_REMEDIES
+                        && verdict instanceof GuardVerdict.Denied denied
+                        && denied.remedy().isPresent();
+                i++) {
+            report(denied.why());
+            remedy(number, denied.remedy().get(), remedy);
+            verdict = guard.verdict();
+        }
+        return verdict;
+    }
+
+    /** A remedy that fails leaves the denial in place, and the run stops for that. */
     private void remedy(int number, Act act, Remedy remedy) throws Failure, InterruptedException {
         TimeSource.Stopwatch watch = context.time().stopwatch();
         context.keep(new Event.ActStarted(context.now(), place, number, act, true));
         try {
-            var _ = remedy.act(act);
+            remedy.act(act);
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
-            says(failure.why().isEmpty() ? failure.what() : failure.what() + ": " + failure.why());
+            report(failure.getMessage());
             return;
         }
         context.keep(new Event.ActEnded(context.now(), place, number, act, true, watch.elapsed()));
     }
 
-    /** Whether what was allowed rests on other hosts, which are not interrupted meanwhile. */
-    boolean isOthers() {
-        return part.isPresent();
+    /** Whether the last verdict relies on other hosts, and therefore expires. */
+    boolean isExclusive() {
+        return partitionLock.isPresent() || !clusterLocks.isEmpty();
     }
 
-    private void says(String what) {
-        String shown = context.settings().secrets().mask(what);
-        context.tell(new Event.Progress(context.now(), place, shown));
+    /** Waits for the members that this act, or an earlier one of the host, has interrupted. */
+    void awaitMembers(Act act, StartedChange change) throws Failure, InterruptedException {
+        services.interrupted(act, membersOf(act));
+        if (services.awaitMembers()) {
+            change.memberReturned();
+        }
+        releaseClusters();
     }
 
-    private DisruptionMutex.Held awaitOthers() throws InterruptedException {
-        DisruptionMutex.Held held =
-                context.disruptionLocks()
-                        .take(
-                                parts.together(ready.on()),
-                                ready.on(),
-                                what ->
-                                        context.tell(
-                                                new Event.Progress(context.now(), place, what)));
-        // At once, so that it is given back also when the run is to stop now.
-        part = Optional.of(held);
-        return held;
+    private List<AffectedMember> membersOf(Act act) {
+        return membersByAct.getOrDefault(act, List.of());
     }
 
-    /** Lets other hosts be interrupted again. */
+    private void report(String text) {
+        context.tell(
+                new Event.Progress(context.now(), place, context.settings().secrets().mask(text)));
+    }
+
+    private boolean lockPartition() throws InterruptedException {
+        // Stored at once, so that it is released even if the run is asked to stop now.
+        partitionLock =
+                Optional.of(
+                        context.disruptionLocks()
+                                .take(
+                                        services.play().partitions().together(ready.on()),
+                                        ready.on(),
+                                        this::report));
+        return true;
+    }
+
+    private void releasePartition() {
+        partitionLock.ifPresent(DisruptionMutex.Held::close);
+        partitionLock = Optional.empty();
+    }
+
+    private void releaseClusters() {
+        clusterLocks.forEach(DisruptionMutex.Held::close);
+        clusterLocks.clear();
+    }
+
     @Override
     public void close() {
-        part.ifPresent(DisruptionMutex.Held::close);
-        part = Optional.empty();
+        releaseClusters();
+        releasePartition();
     }
 }

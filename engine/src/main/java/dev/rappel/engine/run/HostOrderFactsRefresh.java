@@ -59,7 +59,7 @@ final class HostOrderFactsRefresh {
                                     .help(failure.help())
                                     .evidence(failure.evidence());
                     case HostResult.Stopped _ -> throw new InterruptedException();
-                    case HostResult.Well _ -> {}
+                    case HostResult.Well _, HostResult.Deferred _ -> {}
                 }
             }
         }

@@ -23,7 +23,9 @@ import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueText;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,8 @@ import java.util.SequencedMap;
 
 /** One task on one host: its turns one after the other, each repeated where the task says so. */
 final class HostTaskRun {
+    private final PlayGuards guards;
+    private final BatchInterruptions interruptions;
     private final RunContext context;
     private final Play play;
     private final PlayPlan plan;
@@ -44,18 +48,23 @@ final class HostTaskRun {
     /** The failure of the last try of a turn. */
     private Optional<Failure> lastTry = Optional.empty();
 
+    /** The turns that are not done yet; empty before the first {@link #run}. */
+    private final Deque<CallResolver.Turn> pendingTurns = new ArrayDeque<>();
+
+    private int nextTurn;
+
     HostTaskRun(
-            RunContext context,
-            Play play,
-            PlayPlan plan,
-            HostPartitions parts,
+            PlayGuards guards,
+            BatchInterruptions interruptions,
             Task task,
             int number,
             String host) {
-        this.context = context;
-        this.play = play;
-        this.plan = plan;
-        this.parts = parts;
+        this.guards = guards;
+        this.interruptions = interruptions;
+        this.context = guards.context();
+        this.play = guards.play();
+        this.plan = guards.plan();
+        this.parts = guards.partitions();
         this.task = task;
         this.number = number;
         this.host = context.host(host);
@@ -79,17 +88,19 @@ final class HostTaskRun {
         return all;
     }
 
-    /** Does all turns; why it failed, empty when it did not. */
-    Optional<Failure> run() throws InterruptedException {
-        List<CallResolver.Turn> turns = context.calls().turns(play, task, host, seen());
-        for (int turn = 0; turn < turns.size(); turn++) {
+    /** Does all turns. After {@link HostResult.Deferred}, another call continues with that turn. */
+    HostResult run() throws InterruptedException {
+        if (pendingTurns.isEmpty()) {
+            pendingTurns.addAll(context.calls().turns(play, task, host, seen()));
+        }
+        for (; !pendingTurns.isEmpty(); pendingTurns.remove(), nextTurn++) {
             context.stop().check();
-            Optional<Failure> failed = turn(turn, turns.get(turn));
-            if (failed.isPresent()) {
-                return failed;
+            HostResult result = turn(nextTurn, pendingTurns.element());
+            if (!(result instanceof HostResult.Well)) {
+                return result;
             }
         }
-        return Optional.empty();
+        return new HostResult.Well();
     }
 
     /** The names on the host, with those of earlier turns. */
@@ -105,7 +116,7 @@ final class HostTaskRun {
         return play.names().bindings(host, task.vars(), seen());
     }
 
-    private Optional<Failure> turn(int turn, CallResolver.Turn begins) throws InterruptedException {
+    private HostResult turn(int turn, CallResolver.Turn begins) throws InterruptedException {
         CallResolution prepared = begins.prepare(seen());
         String title =
                 prepared instanceof CallResolution.Ready<?, ?> ready
@@ -125,7 +136,7 @@ final class HostTaskRun {
             case CallResolution.Skipped(String condition) -> {
                 results.add(RegisteredResultBuilder.skipped());
                 end(place, Event.TaskEnd.SKIPPED, condition, watch);
-                yield Optional.empty();
+                yield new HostResult.Well();
             }
             case CallResolution.Later(var names) ->
                     failed(
@@ -148,7 +159,7 @@ final class HostTaskRun {
                 .help(String.join("; ", diagnostic.helps()));
     }
 
-    private Optional<Failure> tries(
+    private HostResult tries(
             Event.TaskPlace place,
             CallResolver.Turn begins,
             CallResolution.Ready<?, ?> ready,
@@ -170,7 +181,7 @@ final class HostTaskRun {
         }
     }
 
-    private Optional<Failure> repeat(
+    private HostResult repeat(
             Event.TaskPlace place,
             CallResolver.Turn begins,
             CallResolution.Ready<?, ?> first,
@@ -188,7 +199,15 @@ final class HostTaskRun {
             switch (attempt) {
                 case AttemptResult.Well well -> {
                     well(place, well, watch);
-                    return Optional.empty();
+                    return new HostResult.Well();
+                }
+                case AttemptResult.Deferred _ -> {
+                    context.tell(
+                            new Event.Progress(
+                                    context.now(),
+                                    place,
+                                    "queued: the members of a cluster are interrupted one at a time"));
+                    return new HostResult.Deferred();
                 }
                 case AttemptResult.Failed(Failure failure, boolean again) -> {
                     if (!again || n >= tries) {
@@ -226,7 +245,8 @@ final class HostTaskRun {
                             place,
                             ready,
                             foreseen,
-                            new PlayGuardTasks(context, parts, play, place))
+                            new PlayGuardTasks(context, parts, play, place),
+                            new TaskGuards(guards, interruptions, task, place))
                     .attempt();
         } catch (RuntimeException broken) {
             // A module's own mistake must not keep what it began from being taken back.
@@ -331,11 +351,10 @@ final class HostTaskRun {
         context.tell(new Event.TaskEnded(context.now(), place, end, note, watch.elapsed()));
     }
 
-    private Optional<Failure> failed(
-            Event.TaskPlace place, Failure failure, TimeSource.Stopwatch watch) {
+    private HostResult failed(Event.TaskPlace place, Failure failure, TimeSource.Stopwatch watch) {
         Failure masked = context.settings().secrets().mask(failure);
         context.tell(new Event.TaskFailed(context.now(), place, masked));
         end(place, Event.TaskEnd.FAILED, masked.what(), watch);
-        return Optional.of(masked);
+        return new HostResult.Failed(host.name(), masked);
     }
 }

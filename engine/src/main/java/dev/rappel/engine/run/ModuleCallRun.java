@@ -40,6 +40,7 @@ final class ModuleCallRun<A extends Record, S> {
     private final PlannedActs foreseen;
     private final GuardCheck guarding;
     private final PlayGuardTasks guard;
+    private final TaskGuards services;
     private ModuleCall<A> call;
     private boolean changed;
     private boolean alone;
@@ -51,8 +52,10 @@ final class ModuleCallRun<A extends Record, S> {
             Event.TaskPlace place,
             CallResolution.Ready<A, S> ready,
             PlannedActs foreseen,
-            PlayGuardTasks guard) {
+            PlayGuardTasks guard,
+            TaskGuards services) {
         this.guard = guard;
+        this.services = services;
         this.context = context;
         this.parts = parts;
         this.place = place;
@@ -60,7 +63,7 @@ final class ModuleCallRun<A extends Record, S> {
         this.module = ready.module();
         this.foreseen = foreseen;
         this.alone = !foreseen.isShared();
-        this.guarding = new GuardCheck(context, parts, place, ready);
+        this.guarding = new GuardCheck(services, ready);
         this.call = ready.call();
     }
 
@@ -163,9 +166,16 @@ final class ModuleCallRun<A extends Record, S> {
         if (!strange.isEmpty()) {
             return new AttemptResult.Failed(unforeseen(strange), false);
         }
+        try {
+            if (!guarding.requestTurn(some.acts())) {
+                return new AttemptResult.Deferred();
+            }
+        } catch (Failure failure) {
+            return failed(failure);
+        }
         Undo undo = module.undo(before, call, some);
         StartedChange begun =
-                new StartedChange(place, ready, undo, earlier -> differs(some.acts(), earlier));
+                new StartedChange(services, ready, undo, earlier -> differs(some.acts(), earlier));
         own = Optional.of(begun);
         context.tell(
                 new Event.ChangeStarted(
@@ -268,9 +278,10 @@ final class ModuleCallRun<A extends Record, S> {
         }
         try {
             context.keep(ended);
+            guarding.awaitMembers(act, begun);
             return Optional.empty();
-        } catch (Failure unwritten) {
-            return Optional.of(new AttemptResult.Failed(unwritten, false));
+        } catch (Failure failure) {
+            return Optional.of(new AttemptResult.Failed(failure, false));
         }
     }
 
@@ -305,7 +316,7 @@ final class ModuleCallRun<A extends Record, S> {
             }
             begin(number, act, begun);
             try {
-                done(module.act(guarding.isOthers() ? host.allowed(answer) : host, call, act));
+                done(module.act(guarding.isExclusive() ? host.allowed(answer) : host, call, act));
                 return Optional.empty();
             } catch (Failure failure) {
                 if (!answer.isOld()) {

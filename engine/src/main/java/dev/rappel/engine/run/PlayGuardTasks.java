@@ -44,8 +44,8 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         }
         return switch (module.verdict()) {
             case GuardVerdict.Denied denied -> denied;
-            case GuardVerdict.Allowed(Value.Fields own) -> {
-                seen.putAll(own.fields());
+            case GuardVerdict.Allowed own -> {
+                seen.putAll(own.seen().fields());
                 yield new GuardVerdict.Allowed(new Value.Fields(seen));
             }
         };

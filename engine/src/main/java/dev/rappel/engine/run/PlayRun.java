@@ -92,7 +92,9 @@ final class PlayRun {
     private List<HostFailure> batches(String part, EarlyUpload early)
             throws Failure, InterruptedException {
         List<String> all = parts.hosts(part);
-        List<String> left = new ArrayList<>(all);
+        PlayGuards guards = guards(all);
+        LeaderLastOrder leaderLast = new LeaderLastOrder(guards);
+        List<String> left = new ArrayList<>(plan.rolls() ? leaderLast.initial(all) : all);
         List<String> done = new ArrayList<>();
         Strategy strategy = play.strategy();
         HostOrderFactsRefresh facts = new HostOrderFactsRefresh(context, plays, parts);
@@ -101,18 +103,16 @@ final class PlayRun {
             if (failed.get()) {
                 return List.of();
             }
-            List<String> order = left;
-            if (strategy.rolls()) {
-                order = decide(part, left, facts);
-            }
-            List<String> batch =
-                    List.copyOf(order.subList(0, strategy.next(number, all.size(), left.size())));
+            int size = strategy.next(number, all.size(), left.size());
+            List<String> order =
+                    strategy.rolls() ? decide(part, left, facts, leaderLast, size) : left;
+            List<String> batch = List.copyOf(order.subList(0, size));
             if (number > 0 && strategy.confirm()) {
                 confirm(batch);
             }
             early.end(batch);
             early.begin(after(order, number, batch.size(), all.size()));
-            List<HostFailure> wrong = batch(part, batch);
+            List<HostFailure> wrong = batch(guards, part, batch);
             if (!wrong.isEmpty()) {
                 return wrong;
             }
@@ -149,7 +149,12 @@ final class PlayRun {
     }
 
     private List<HostFailure> ended(List<String> hosts) throws InterruptedException {
-        return new BatchRun(context, play, plan, parts, hosts).ended();
+        return new BatchRun(guards(hosts), hosts).ended();
+    }
+
+    private PlayGuards guards(List<String> partition) {
+        return new PlayGuards(
+                context, play, plan, parts, play.strategy().isSerial(partition.size()));
     }
 
     /** The batch that comes after one, unless the order changes. */
@@ -158,25 +163,28 @@ final class PlayRun {
         return order.subList(size, size + play.strategy().next(number + 1, all, left));
     }
 
-    private List<String> decide(String part, List<String> left, HostOrderFactsRefresh facts)
+    private List<String> decide(
+            String part,
+            List<String> left,
+            HostOrderFactsRefresh facts,
+            LeaderLastOrder leaderLast,
+            int batchSize)
             throws Failure, InterruptedException {
         facts.refresh(left);
         StrategyHostSorter.Decided decided = context.order().decide(play, left, context.values());
+        List<String> order = leaderLast.apply(decided, batchSize);
         context.tell(
                 new Event.OrderDecided(
-                        context.now(),
-                        plan.number(),
-                        shown(part),
-                        decided.hosts(),
-                        decided.last()));
-        return decided.hosts();
+                        context.now(), plan.number(), shown(part), order, decided.last()));
+        return order;
     }
 
     private static Optional<String> shown(String part) {
         return part.isEmpty() ? Optional.empty() : Optional.of(part);
     }
 
-    private List<HostFailure> batch(String part, List<String> hosts) throws InterruptedException {
+    private List<HostFailure> batch(PlayGuards guards, String part, List<String> hosts)
+            throws InterruptedException {
         int number = batches.getAndIncrement();
         TimeSource.Stopwatch watch = context.time().stopwatch();
         Instant start = context.now();
@@ -184,7 +192,7 @@ final class PlayRun {
         List<HostFailure> wrong = List.of();
         boolean well = false;
         try {
-            wrong = new BatchRun(context, play, plan, parts, hosts).run();
+            wrong = new BatchRun(guards, hosts).run();
             well = wrong.isEmpty();
         } finally {
             besides();

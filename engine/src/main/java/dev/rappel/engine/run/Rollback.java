@@ -28,6 +28,7 @@ final class Rollback {
 
     private final RunContext context;
     private final HostPartitions parts;
+    private final RollbackGuard services = new RollbackGuard();
     private Optional<Failure> unwritten = Optional.empty();
     private Optional<Answered> fresh = Optional.empty();
 
@@ -108,11 +109,8 @@ final class Rollback {
     private Answered ask(StartedChange guarded, int tries) throws Failure, InterruptedException {
         TaskHostAccess host = host(guarded);
         GuardVerdictExpiry answer = GuardVerdictExpiry.from(host, tries, steps(guarded));
-        if (guarded.guardBack(host)
-                instanceof GuardVerdict.Denied(var why, var help, var _, var _)) {
-            throw Failure.of(Failure.Kind.STUCK, guarded.on() + " stays as it is now")
-                    .why("it cannot be rolled back: " + why)
-                    .help(help);
+        if (guarded.guardBack(host) instanceof GuardVerdict.Denied denied) {
+            throw RollbackGuard.refusal(guarded, denied);
         }
         return new Answered(guarded, answer);
     }
@@ -125,10 +123,16 @@ final class Rollback {
     }
 
     private Optional<Failure> all(List<StartedChange> begun) throws Failure, InterruptedException {
-        steps(begun);
-        List<Failure> wrong = then(begun);
-        wrong.addAll(new RollbackVerification(begun, wrong.isEmpty()).all());
-        return together(wrong);
+        try (services) {
+            services.checkAll(begun);
+            steps(begun);
+            List<Failure> wrong = then(begun);
+            if (wrong.isEmpty()) {
+                services.awaitMembers();
+            }
+            wrong.addAll(new RollbackVerification(begun, wrong.isEmpty()).all());
+            return together(wrong);
+        }
     }
 
     /** A journal that cannot be written, as on a full disk, must not forbid the way back. */
@@ -157,9 +161,7 @@ final class Rollback {
                 if (one.isGuarded()) {
                     interrupt(one);
                 } else {
-                    for (Step step : steps(one)) {
-                        take(one, step, Optional.empty());
-                    }
+                    take(one, steps(one), services.covers(one) && !one.isFollowed());
                 }
             } catch (Failure failure) {
                 throw failure.kind() == Failure.Kind.UNREACHABLE
@@ -169,13 +171,50 @@ final class Rollback {
         }
     }
 
-    /** Takes back what a guard had to allow, while its yes to that is fresh. */
+    /** Undoes a change that its module's guard had to allow. */
     private void interrupt(StartedChange one) throws Failure, InterruptedException {
         Optional<Answered> first = fresh.filter(f -> f.guarded().equals(one));
-        GuardVerdictExpiry answer = first.isPresent() ? first.get().answer() : ask(one, 1).answer();
-        for (int tries = 2; ; tries++) {
+        whileAllowed(
+                one,
+                steps(one),
+                tries ->
+                        tries == 1 && first.isPresent()
+                                ? first.get().answer()
+                                : ask(one, tries).answer());
+    }
+
+    /** Takes steps, after asking the service guards if the steps interrupt a member. */
+    private void take(StartedChange one, List<Step> steps, boolean interrupts)
+            throws Failure, InterruptedException {
+        if (!interrupts) {
+            for (Step step : steps) {
+                take(one, step, Optional.empty());
+            }
+            return;
+        }
+        whileAllowed(
+                one,
+                steps,
+                tries -> {
+                    GuardVerdictExpiry answer = GuardVerdictExpiry.from(host(one), tries, steps);
+                    services.check(one);
+                    return answer;
+                });
+    }
+
+    /** Asks a guard; {@code tries} counts from 1. */
+    @FunctionalInterface
+    private interface Permission {
+        GuardVerdictExpiry ask(int tries) throws Failure, InterruptedException;
+    }
+
+    /** Takes steps under a fresh verdict, and asks again if it has expired. */
+    private void whileAllowed(StartedChange one, List<Step> steps, Permission permission)
+            throws Failure, InterruptedException {
+        for (int tries = 1; ; tries++) {
+            GuardVerdictExpiry answer = permission.ask(tries);
             try {
-                for (Step step : steps(one)) {
+                for (Step step : steps) {
                     take(one, step, Optional.of(answer));
                 }
                 return;
@@ -183,11 +222,10 @@ final class Rollback {
                 if (!answer.isOld()) {
                     throw failure;
                 }
-                if (tries > GuardVerdictExpiry.TRIES) {
+                if (tries == GuardVerdictExpiry.TRIES) {
                     throw answer.tooSlow("rolling back " + one.on());
                 }
                 says(one, answer.again());
-                answer = ask(one, tries).answer();
             }
         }
     }
@@ -211,9 +249,7 @@ final class Rollback {
         for (StartedChange one : begun.reversed()) {
             if (one.undo() instanceof Undo.Steps(var _, var then, var _)) {
                 try {
-                    for (Step step : then) {
-                        take(one, step, Optional.empty());
-                    }
+                    take(one, then, services.covers(one) && !one.isGuarded());
                 } catch (Failure failure) {
                     if (failure.kind() == Failure.Kind.UNREACHABLE) {
                         throw failure;

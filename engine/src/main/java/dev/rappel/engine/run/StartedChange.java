@@ -3,19 +3,25 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RunState;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A change of which at least one act was begun. */
 final class StartedChange {
+    private final TaskGuards services;
     private final Event.TaskPlace place;
     private final CallResolution.Ready<?, ?> ready;
     private final Undo undo;
@@ -25,6 +31,7 @@ final class StartedChange {
     private volatile boolean failedItself;
     private volatile boolean lost;
     private volatile boolean guarded;
+    private volatile boolean memberReturned;
     private volatile boolean ended;
     private volatile boolean goesBack;
 
@@ -40,8 +47,9 @@ final class StartedChange {
     }
 
     StartedChange(
-            Event.TaskPlace place, CallResolution.Ready<?, ?> ready, Undo undo, Recheck recheck) {
-        this.place = place;
+            TaskGuards services, CallResolution.Ready<?, ?> ready, Undo undo, Recheck recheck) {
+        this.services = services;
+        this.place = services.place();
         this.ready = ready;
         this.undo = undo;
         this.recheck = recheck;
@@ -159,6 +167,38 @@ final class StartedChange {
 
     boolean isGuarded() {
         return guarded && interrupted().isPresent();
+    }
+
+    /** A member of a guarded service has come back with this change. */
+    void memberReturned() {
+        memberReturned = true;
+    }
+
+    /** Whether rolling it back would interrupt a cluster member a second time. */
+    boolean needsSecondInterruption() {
+        return isGuarded() || memberReturned;
+    }
+
+    PlayGuards guards() {
+        return services.play();
+    }
+
+    /** The members that its rollback takes down now: it restarts or stops what its acts touched. */
+    List<AffectedMember> membersAffectedByUndo() throws Failure, InterruptedException {
+        if (!(undo instanceof Undo.Steps)) {
+            return List.of();
+        }
+        return services.affectedBy(
+                acts().stream()
+                        .flatMap(act ->
+                                Stream.concat(
+                                        MemberFinder.guardedTargets(act).stream(),
+                                        act.effects(ServiceStart.class).map(ServiceStart::target)))
+                        .filter(target ->
+                                !(target instanceof Disruption.WholeHost)) // a reboot is not undone
+                        .distinct()
+                        .toList(),
+                ready);
     }
 
     /** Whether something has to follow once it is taken back, such as starting a service again. */

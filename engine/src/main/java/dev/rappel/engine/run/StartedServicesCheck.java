@@ -91,7 +91,7 @@ record StartedServicesCheck(RunContext context) {
         List<HostFailure> wrong = new ArrayList<>();
         for (HostResult end : context.parallel().each(hosts, this::look)) {
             switch (end) {
-                case HostResult.Well _ -> {}
+                case HostResult.Well _, HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> throw new InterruptedException();
                 case HostResult.Failed(String host, Failure failure) ->
                         wrong.add(new HostFailure(host, failure, Optional.empty(), false));

@@ -51,7 +51,7 @@ record UnfinishedHostRollback(RunContext context, HostPartitions parts, String h
     private static int afterGuards(List<StartedChange> all) {
         int after = 0;
         for (int i = 0; i < all.size(); i++) {
-            after = all.get(i).isGuarded() ? i + 1 : after;
+            after = all.get(i).needsSecondInterruption() ? i + 1 : after;
         }
         return after;
     }

@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
@@ -13,6 +14,7 @@ import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
@@ -105,6 +107,17 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
                                 || mode.equals("away")
                                 || mode.equals("ousts"),
                         mode.equals("carries") ? List.of(new Step.Put(LARGE)) : List.of());
+        Disruption.Target unit = new Disruption.Unit("db");
+        act =
+                switch (mode) {
+                    case "restarts", "fails_restart" ->
+                            act.declaring(
+                                    List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
+                    case "stops" ->
+                            act.declaring(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
+                    case "starts" -> act.declaring(List.of(new ServiceStart(unit)));
+                    default -> act;
+                };
         boolean leads = state.leads() || call.args().key().equals("leader");
         return new Change.Some<>(List.of(act), new State(wanted, leads, state.pid()), Set.of());
     }
@@ -238,11 +251,19 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         }
         if (call.args().mode().equals("ousts") && read(host, "guest").isPresent()) {
             return new GuardVerdict.Denied(
-                    "there is a guest", "wait", ModuleCall.nothing(), Optional.of(OUST));
+                    GuardVerdict.Reason.PRECONDITION,
+                    "there is a guest",
+                    "wait",
+                    ModuleCall.nothing(),
+                    Optional.of(OUST));
         }
-        return new GuardVerdict.Allowed(
-                call.args().mode().equals("away")
-                        ? new Value.Fields(fields("down", "none"))
-                        : ModuleCall.nothing());
+        return call.args().mode().equals("away")
+                ? new GuardVerdict.Allowed(new Value.Fields(fields("down", "none")))
+                : GuardVerdict.UNCONDITIONAL;
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return argumentNames.contains("mode");
     }
 }

@@ -10,6 +10,7 @@ import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.EarlierChange;
 import dev.rappel.engine.plan.Plan;
@@ -49,6 +50,7 @@ final class Trial {
     final List<Duration> pauses = new ArrayList<>();
     final List<String> questions = Collections.synchronizedList(new ArrayList<>());
     final Path journal;
+    Modules modules = KeepModule.ALL;
     EventListener listener = events::add;
     Optional<String> answer = Optional.empty();
     Runnable afterPlan = () -> {};
@@ -124,8 +126,7 @@ final class Trial {
                                                 ConnectionSettings.of(
                                                         h, inventory.vars(h), problems)));
         CallResolver calls =
-                new CallResolver(
-                        KeepModule.ALL, connections, false, secrets, List.of(read), earlier);
+                new CallResolver(modules, connections, false, secrets, List.of(read), earlier);
         Session session = new Session(inventory, calls, hosts, 4);
         Plan plan =
                 new Plan(

@@ -81,9 +81,42 @@ public final class ClusterQuery {
 
     private static ClusterState now(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
+        return of(host.partitionHosts(), connections);
+    }
+
+    /** Queries the members on these hosts. */
+    public static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
         return new ClusterState(
-                Parallel.all(host.partitionHosts(), h -> ask(h, connections)),
-                units(host.partitionHosts(), connections));
+                Parallel.all(
+                        hosts,
+                        h ->
+                                ask(
+                                        h.name(),
+                                        () -> MemberConnector.open(h, connections),
+                                        Optional.empty())),
+                units(hosts, connections));
+    }
+
+    /**
+     * Queries another member at its client URL, through the connection to a host of its cluster.
+     */
+    static MemberReport remote(
+            HostAccess via,
+            MemberAccess access,
+            ListedMember member,
+            String url,
+            String clusterVersion)
+            throws InterruptedException {
+        return ask(
+                member.name(),
+                () -> MemberConnector.remote(via, access, url),
+                Optional.of(clusterVersion));
+    }
+
+    @FunctionalInterface
+    private interface Connector {
+        EtcdClient open() throws Failure, InterruptedException;
     }
 
     private static Map<String, String> units(
@@ -102,11 +135,13 @@ public final class ClusterQuery {
     }
 
     /** A member that cannot be asked is part of the answer. */
-    private static MemberReport ask(HostAccess host, MemberAccessByHost connections)
+    private static MemberReport ask(
+            String host, Connector connector, Optional<String> clusterVersion)
             throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+        try (EtcdClient rpc = connector.open()) {
             MemberStatus status = rpc.status();
-            String version = rpc.clusterVersion();
+            String version =
+                    clusterVersion.isPresent() ? clusterVersion.get() : rpc.clusterVersion();
             List<ListedMember> members = List.of();
             List<MemberAlarm> alarms = List.of();
             Optional<MemberReport.ReadFailure> trouble = Optional.empty();
@@ -130,11 +165,9 @@ public final class ClusterQuery {
                                         MemberReason.of(e),
                                         e.why().isEmpty() ? e.what() : e.why()));
             }
-            return new MemberReport.Answered(
-                    host.name(), status, version, members, alarms, trouble);
+            return new MemberReport.Answered(host, status, version, members, alarms, trouble);
         } catch (Failure e) {
-            return new MemberReport.Silent(
-                    host.name(), MemberReason.of(e), e.getMessage(), e.help());
+            return new MemberReport.Silent(host, MemberReason.of(e), e.getMessage(), e.help());
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdClientTls;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import dev.rappel.modules.etcd.rpc.EtcdError;
 import java.util.ArrayList;
@@ -59,6 +60,21 @@ public final class MemberConnector {
             }
             return connect(host, access, letInElsewhere(host, connections, user.get(), refused));
         }
+    }
+
+    /** Connects from a member's host to another member, with the first one's certificates. */
+    static EtcdClient remote(HostAccess via, MemberAccess access, String clientUrl)
+            throws Failure, InterruptedException {
+        Endpoint.Url url = Endpoint.Url.parse(clientUrl);
+        Optional<EtcdClientTls> tls =
+                url.tls()
+                        ? Optional.of(
+                                ClientCertificates.of(via, access, running(via, access)).client())
+                        : Optional.empty();
+        return EtcdClient.open(
+                via,
+                new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()),
+                access.credentials());
     }
 
     private static EtcdClient connect(

@@ -50,6 +50,7 @@ public final class QuorumGuard {
         GuardVerdict verdict = spared(state, host);
         return isToHandOver(state, host)
                 ? new GuardVerdict.Denied(
+                        GuardVerdict.Reason.LEADER,
                         host + " leads the cluster",
                         "leadership keeps returning to it; wait until elections stop, then run"
                                 + " again",
@@ -82,6 +83,7 @@ public final class QuorumGuard {
         Value.Fields values = values(state, voters.size(), needed, well, unwell);
         if (!state.isOneCluster()) {
             return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.UNKNOWN_STATE,
                     "the hosts of this play belong to several clusters, and which of them needs "
                             + host
                             + " cannot be told",
@@ -90,6 +92,7 @@ public final class QuorumGuard {
         }
         if (voters.isEmpty()) {
             return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.UNKNOWN_STATE,
                     "no member of the cluster can tell who its members are",
                     state.silent().isEmpty()
                             ? "check whether the cluster has a leader"
@@ -114,6 +117,9 @@ public final class QuorumGuard {
         }
         if (left < needed || !unwell.isEmpty()) {
             return new GuardVerdict.Denied(
+                    unwell.isEmpty()
+                            ? GuardVerdict.Reason.TOO_FEW_MEMBERS
+                            : GuardVerdict.Reason.PEERS_UNHEALTHY,
                     "without "
                             + host
                             + " "
@@ -133,12 +139,6 @@ public final class QuorumGuard {
                     values);
         }
         return new GuardVerdict.Allowed(values);
-    }
-
-    /** Whether it says no only because another member is not well now. */
-    public static boolean mayPass(GuardVerdict.Denied denied) {
-        return denied.seen().fields().get("not_well") instanceof Value.Items(var hosts)
-                && !hosts.isEmpty();
     }
 
     /** The host that does not answer where only one can be meant, else the member. */

@@ -210,7 +210,7 @@ public final class MemberRebootModule
     @Override
     public GuardVerdict guardUndo(
             HostAccess host, ModuleCall<MemberRebootArguments> call, Act act) {
-        return new GuardVerdict.Allowed(ModuleCall.nothing());
+        return GuardVerdict.UNCONDITIONAL;
     }
 
     @Override

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Starts or restarts a member whose program or configuration has changed, and waits until it

@@ -58,7 +58,8 @@ public record RestartGuard(
                 return hindrance(state, host.name()).orElse(verdict);
             } else if (QuorumGuard.isToHandOver(state, host.name())) {
                 return hindrance(state, host.name()).orElseGet(() -> handingOver(denied));
-            } else if (!QuorumGuard.mayPass(denied) || gone.compareTo(patience) > 0) {
+            } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
+                    || gone.compareTo(patience) > 0) {
                 return verdict;
             }
             host.reportProgress(
@@ -71,7 +72,11 @@ public record RestartGuard(
     /** Leadership may have come back since a task handed it over, and none may have done that. */
     private GuardVerdict handingOver(GuardVerdict.Denied leads) {
         return new GuardVerdict.Denied(
-                leads.why(), leads.help(), leads.seen(), Optional.of(LeadershipTransfer.act(next)));
+                leads.reason(),
+                leads.why(),
+                leads.help(),
+                leads.seen(),
+                Optional.of(LeadershipTransfer.act(next)));
     }
 
     /** The reason against the restart although the others can do without the member. */

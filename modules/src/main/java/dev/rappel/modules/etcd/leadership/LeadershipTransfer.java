@@ -5,8 +5,8 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -61,7 +61,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
      */
     public Optional<String> from(HostAccess host) throws Failure, InterruptedException {
         for (int times = 1; times <= TIMES; times++) {
-            ClusterState state = ClusterQuery.at(host, connections);
+            ClusterState state = ClusterSurvey.of(host, connections);
             Optional<MemberReport.Answered> leader =
                     state.on(host.name()).filter(s -> s.status().leads());
             if (leader.isEmpty()) {

@@ -247,6 +247,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         }
         return state.on(host).filter(a -> a.status().leads()).isPresent()
                 ? new GuardVerdict.Denied(
+                        GuardVerdict.Reason.LEADER,
                         host + " leads the cluster",
                         "wait until elections stop, then run again",
                         denied.seen(),

@@ -143,11 +143,11 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
             throws InterruptedException {
         if (call.args().whileServing()) {
-            return new GuardVerdict.Allowed(ModuleCall.nothing());
+            return GuardVerdict.UNCONDITIONAL;
         }
         QuorumProbe probe = QuorumProbe.at(host, call.args().access(), QuorumProbe.BRIEF);
         return probe.allowsStop()
-                ? new GuardVerdict.Allowed(ModuleCall.nothing())
+                ? GuardVerdict.UNCONDITIONAL
                 : new GuardVerdict.Denied(
                         probe.serves()
                                 ? "the cluster serves by now"

@@ -1,0 +1,28 @@
+package dev.rappel.engine.plan;
+
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.ServiceMember;
+import java.util.Optional;
+
+/**
+ * A member of a guarded service that a disruption takes down.
+ *
+ * @param host the host that it runs on
+ * @param rights the user that its guard works as there
+ */
+public record AffectedMember(String service, ServiceMember member, String host, RunAs rights) {
+    /** Identifies a cluster. Members that cannot be queried count as one cluster per service. */
+    public record ClusterKey(String service, Optional<String> id) {}
+
+    public ClusterKey cluster() {
+        return new ClusterKey(service, member.clusterId());
+    }
+
+    /** Whether the two may be members of one cluster. */
+    public boolean mayShareClusterWith(AffectedMember other) {
+        return service.equals(other.service)
+                && (member.clusterId().isEmpty()
+                        || other.member.clusterId().isEmpty()
+                        || member.clusterId().equals(other.member.clusterId()));
+    }
+}

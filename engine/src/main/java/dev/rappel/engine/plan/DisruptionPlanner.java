@@ -1,0 +1,351 @@
+package dev.rappel.engine.plan;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Plays the planned disruptions through with the service guards, in the order in which a run would
+ * perform them, and blocks those that a cluster could not survive. It remembers across plays which
+ * members are left stopped.
+ *
+ * <p>Where a task may start a stopped member without declaring it (a command, or a task that is
+ * known later), the member is assumed to be back: the guard decides during the run.
+ */
+final class DisruptionPlanner {
+    /** A planned call that interrupts or starts something. */
+    record Call(int task, int turn, CallResolution.Ready<?, ?> ready, List<Act> acts) {
+        static boolean isRelevant(List<Act> acts) {
+            return acts.stream()
+                    .flatMap(act -> act.effects().stream())
+                    .anyMatch(effect ->
+                            effect instanceof Disruption || effect instanceof ServiceStart);
+        }
+    }
+
+    /** Opens a host as a planned task sees it. */
+    @FunctionalInterface
+    interface Access {
+        HostAccess to(String host, RunAs rights) throws Failure, InterruptedException;
+    }
+
+    /** Returns a partition's hosts in groups that must stay in this order. */
+    @FunctionalInterface
+    interface Order {
+        List<List<String>> tiers(List<String> hosts);
+    }
+
+    private record Place(String host, int task, int turn) {}
+
+    private record Stop(AffectedMember member, List<Disruption.Target> targets) {}
+
+    /** What the guards found for one act. */
+    private record Finding(
+            Act act,
+            List<AffectedMember> members,
+            List<AffectedMember> leaders,
+            Optional<Failure> failure) {}
+
+    private final Parallel parallel;
+    private final Map<String, List<Stop>> stoppedByHost = new HashMap<>();
+    private final Map<AffectedMember.ClusterKey, List<AffectedMember>> stoppedByCluster =
+            new HashMap<>();
+    private final Map<Disruption.Target, Set<String>> startedOn = new HashMap<>();
+
+    DisruptionPlanner(Parallel parallel) {
+        this.parallel = parallel;
+    }
+
+    /**
+     * Returns the plan with the guards' findings: blocked tasks, the clusters, and leaders last.
+     *
+     * @param calls by the host that they are for
+     */
+    PlayPlan guard(
+            PlayPlan plan,
+            MemberFinder finder,
+            HostPartitions partitions,
+            Map<String, List<Call>> calls,
+            Access access,
+            Order order)
+            throws Failure, InterruptedException {
+        if (calls.isEmpty() && stoppedByHost.isEmpty()) {
+            return plan;
+        }
+        return new PlaySimulation(plan, finder, partitions, calls, access).run(order);
+    }
+
+    private void forgetStops(String host, Predicate<Stop> ended) {
+        for (Stop stop : List.copyOf(stoppedByHost.getOrDefault(host, List.of()))) {
+            if (ended.test(stop)) {
+                stoppedByHost.getOrDefault(host, new ArrayList<>()).remove(stop);
+                stoppedByCluster
+                        .getOrDefault(stop.member().cluster(), new ArrayList<>())
+                        .remove(stop.member());
+            }
+        }
+    }
+
+    private final class PlaySimulation {
+        private final PlayPlan plan;
+        private final MemberFinder finder;
+        private final Play play;
+        private final HostPartitions partitions;
+        private final Map<String, List<Call>> calls;
+        private final Access access;
+        private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
+        private final Set<String> interrupted = ConcurrentHashMap.newKeySet();
+        private final Set<String> leaders = ConcurrentHashMap.newKeySet();
+        private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
+        private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters =
+                new LinkedHashMap<>();
+        private final List<Map<String, List<PlannedOutcome>>> outcomes;
+
+        PlaySimulation(
+                PlayPlan plan,
+                MemberFinder finder,
+                HostPartitions partitions,
+                Map<String, List<Call>> calls,
+                Access access) {
+            this.plan = plan;
+            this.finder = finder;
+            this.play = finder.play();
+            this.partitions = partitions;
+            this.calls = calls;
+            this.access = access;
+            this.outcomes =
+                    plan.tasks().stream()
+                            .map(task ->
+                                    task.outlooks().stream()
+                                            .collect(
+                                                    Collectors.toMap(
+                                                            TaskPlan.HostOutlook::host,
+                                                            TaskPlan.HostOutlook::turns)))
+                            .toList();
+        }
+
+        PlayPlan run(Order order) throws Failure, InterruptedException {
+            var _ = parallel.map(List.copyOf(calls.keySet()), this::findMembers);
+            List<String> hosts = new ArrayList<>();
+            for (String name : partitions.names()) {
+                Set<String> members = Set.copyOf(partitions.hosts(name));
+                List<String> partition = plan.hosts().stream().filter(members::contains).toList();
+                if (plan.rolls() && !leaders.isEmpty()) {
+                    partition =
+                            order.tiers(partition).stream()
+                                    .flatMap(tier -> sorted(tier, leaders::contains))
+                                    .toList();
+                }
+                hosts.addAll(partition);
+                boolean serial = play.strategy().isSerial(partition.size());
+                for (List<String> batch : play.strategy().batches(partition)) {
+                    // Hosts that interrupt no member do not wait for their turn.
+                    for (String host :
+                            sorted(sorted(batch, leaders::contains).toList(), interrupted::contains)
+                                    .toList()) {
+                        simulate(host, serial);
+                    }
+                }
+            }
+            return new PlayPlan(
+                    plan.number(),
+                    plan.title(),
+                    plan.policy(),
+                    plan.rolls(),
+                    plan.rolls() ? hosts : plan.hosts(),
+                    plan.tasks().stream().map(this::withBlocks).toList(),
+                    plan.allowsOutage(),
+                    clusters.entrySet().stream()
+                            .map(entry -> entry.getValue().toPlan(entry.getKey()))
+                            .toList());
+        }
+
+        private static Stream<String> sorted(List<String> hosts, Predicate<String> last) {
+            return hosts.stream().sorted(Comparator.comparing(last::test));
+        }
+
+        private boolean findMembers(String host) throws Failure, InterruptedException {
+            for (Call call : calls.getOrDefault(host, List.of())) {
+                List<Finding> found = new ArrayList<>();
+                for (Act act : call.acts()) {
+                    Finding finding = find(call, act);
+                    found.add(finding);
+                    if (!finding.members().isEmpty()) {
+                        interrupted.add(host);
+                    }
+                    if (!finding.leaders().isEmpty()) {
+                        leaders.add(host);
+                    }
+                }
+                findings.put(new Place(host, call.task(), call.turn()), found);
+            }
+            return true;
+        }
+
+        private Finding find(Call call, Act act) throws Failure, InterruptedException {
+            try {
+                HostAccess host = access.to(call.ready().on(), call.ready().rights());
+                List<AffectedMember> members =
+                        finder.affectedBy(
+                                MemberFinder.guardedTargets(act),
+                                host,
+                                play.tasks().get(call.task()),
+                                call.ready());
+                List<AffectedMember> leading = new ArrayList<>();
+                for (AffectedMember member : members) {
+                    if (member.member().isLeader(host)) {
+                        leading.add(member);
+                    }
+                }
+                return new Finding(act, members, leading, Optional.empty());
+            } catch (Failure failure) {
+                if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                    throw failure;
+                }
+                return new Finding(act, List.of(), List.of(), Optional.of(failure));
+            }
+        }
+
+        private void simulate(String host, boolean serial) throws Failure, InterruptedException {
+            Map<Place, Call> own = new HashMap<>();
+            calls.getOrDefault(host, List.of())
+                    .forEach(call -> own.put(new Place(host, call.task(), call.turn()), call));
+            for (int task = 0; task < outcomes.size(); task++) {
+                List<PlannedOutcome> turns = outcomes.get(task).getOrDefault(host, List.of());
+                for (int turn = 0; turn < turns.size(); turn++) {
+                    Place place = new Place(host, task, turn);
+                    Call call = own.get(place);
+                    if (call != null) {
+                        for (Finding finding : findings.getOrDefault(place, List.of())) {
+                            simulate(place, call, finding, serial);
+                        }
+                    } else if (turns.get(turn).unforeseen()) {
+                        forgetStops(host, _ -> true);
+                    }
+                }
+            }
+        }
+
+        private void simulate(Place place, Call call, Finding finding, boolean serial)
+                throws Failure, InterruptedException {
+            String on = call.ready().on();
+            finding.failure()
+                    .ifPresent(failure -> block(place, call, failure.getMessage(), failure.help()));
+            finding.act()
+                    .effects(ServiceStart.class)
+                    .map(ServiceStart::target)
+                    .forEach(target -> {
+                        forgetStops(
+                                on,
+                                stop ->
+                                        stop.targets().contains(target)
+                                                || stop.member().member().isStartedBy(target));
+                        startedOn.computeIfAbsent(target, _ -> new HashSet<>()).add(on);
+                    });
+            boolean lasting =
+                    MemberFinder.guardedDisruptions(finding.act()).stream()
+                            .anyMatch(
+                                    disruption -> disruption.extent() == Disruption.Extent.LASTING);
+            for (AffectedMember member : finding.members()) {
+                ClusterSummary summary =
+                        clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
+                summary.hosts.add(on);
+                if (finding.leaders().contains(member)) {
+                    summary.leader = Optional.of(on);
+                }
+                forgetStops(on, stop -> stop.member().cluster().equals(member.cluster()));
+                switch (member.member()
+                        .canSpare(access.to(on, member.rights()), situation(member, serial))) {
+                    case GuardVerdict.Allowed allowed ->
+                            summary.warnings.addAll(allowed.warnings());
+                    case GuardVerdict.Denied denied when denied.remedy().isEmpty() ->
+                            block(place, call, denied.why(), denied.help());
+                    case GuardVerdict.Denied _ -> {}
+                }
+                if (lasting && !blocked.containsKey(place)) {
+                    stoppedByHost
+                            .computeIfAbsent(on, _ -> new ArrayList<>())
+                            .add(new Stop(member, MemberFinder.guardedTargets(finding.act())));
+                    stoppedByCluster
+                            .computeIfAbsent(member.cluster(), _ -> new ArrayList<>())
+                            .add(member);
+                }
+            }
+        }
+
+        private ServiceMember.Situation situation(AffectedMember member, boolean serial) {
+            List<Disruption.Target> started = new ArrayList<>();
+            startedOn.forEach((target, hosts) -> {
+                if (member.member().isStartedBy(target)) {
+                    // A member that runs now and is started after a planned stop adds no vote.
+                    hosts.stream()
+                            .filter(host -> !interrupted.contains(host))
+                            .forEach(_ -> started.add(target));
+                }
+            });
+            return new ServiceMember.Situation(
+                    ServiceMember.Purpose.PLAN,
+                    serial,
+                    stoppedByCluster.getOrDefault(member.cluster(), List.of()).stream()
+                            .map(AffectedMember::member)
+                            .toList(),
+                    started);
+        }
+
+        private void block(Place place, Call call, String why, String help) {
+            blocked.putIfAbsent(place, new PlannedOutcome.Blocked(call.ready().title(), why, help));
+        }
+
+        private TaskPlan withBlocks(TaskPlan task) {
+            return task.withOutlooks(
+                    task.outlooks().stream()
+                            .map(outlook ->
+                                    outlook.withTurns(
+                                            IntStream.range(0, outlook.turns().size())
+                                                    .mapToObj(turn ->
+                                                            blocked.getOrDefault(
+                                                                    new Place(
+                                                                            outlook.host(),
+                                                                            task.number(),
+                                                                            turn),
+                                                                    outlook.turns().get(turn)))
+                                                    .toList()))
+                            .toList());
+        }
+    }
+
+    private static final class ClusterSummary {
+        private final SequencedSet<String> hosts = new LinkedHashSet<>();
+        private final SequencedSet<String> warnings = new LinkedHashSet<>();
+        private Optional<String> leader = Optional.empty();
+
+        GuardedCluster toPlan(AffectedMember.ClusterKey key) {
+            return new GuardedCluster(
+                    key.service(), key.id(), List.copyOf(hosts), leader, List.copyOf(warnings));
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.rappel.engine.plan;
+
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.RecordSchema;
+import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.YamlNodes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+
+/** Asks every service guard which of its members a disruption in a play takes down. */
+public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
+
+    /** The members that an act of a task takes down; none if the play allows an outage. */
+    public List<AffectedMember> affectedBy(
+            List<Disruption.Target> targets,
+            HostAccess host,
+            Task task,
+            CallResolution.Ready<?, ?> ready)
+            throws Failure, InterruptedException {
+        return find(
+                targets,
+                host,
+                ready.rights(),
+                new Settings(task.vars(), name -> Optional.of(ready.call().on(name))));
+    }
+
+    /** All members on a host, for ordering hosts before their tasks are evaluated. */
+    public List<AffectedMember> allOn(HostAccess host, RunAs rights)
+            throws Failure, InterruptedException {
+        return find(
+                List.of(new Disruption.WholeHost()),
+                host,
+                rights,
+                new Settings(List.of(), _ -> Optional.empty()));
+    }
+
+    /** The disruptions of an act that service guards must allow. */
+    public static List<Disruption> guardedDisruptions(Act act) {
+        return act.effects(Disruption.class)
+                .filter(disruption -> disruption.extent() != Disruption.Extent.OUTAGE)
+                .toList();
+    }
+
+    /** The targets of {@link #guardedDisruptions}. */
+    public static List<Disruption.Target> guardedTargets(Act act) {
+        return guardedDisruptions(act).stream().map(Disruption::target).toList();
+    }
+
+    private List<AffectedMember> find(
+            List<Disruption.Target> targets, HostAccess host, RunAs rights, GuardSettings settings)
+            throws Failure, InterruptedException {
+        if (targets.isEmpty() || play.allowOutage()) {
+            return List.of();
+        }
+        List<AffectedMember> found = new ArrayList<>();
+        for (ServiceGuard guard : calls.modules().guards()) {
+            for (ServiceMember member : guard.affectedMembers(host, targets, settings)) {
+                found.add(new AffectedMember(guard.service(), member, host.name(), rights));
+            }
+        }
+        return found;
+    }
+
+    private final class Settings implements GuardSettings {
+        private final List<VariableLayers.Layer> taskVariables;
+        private final Function<String, Optional<Record>> arguments;
+
+        Settings(
+                List<VariableLayers.Layer> taskVariables,
+                Function<String, Optional<Record>> arguments) {
+            this.taskVariables = taskVariables;
+            this.arguments = arguments;
+        }
+
+        @Override
+        public Optional<Record> taskArguments(String host) {
+            return arguments.apply(host);
+        }
+
+        @Override
+        public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
+            NameBindings names =
+                    play.names()
+                            .bindings(
+                                    play.names().host(host).orElseThrow(),
+                                    taskVariables,
+                                    values.seen(host),
+                                    calls.secrets()::add);
+            RecordSchema<R> schema = RecordSchema.of(type);
+            SequencedMap<String, Value> given = new LinkedHashMap<>();
+            List<String> variables = new ArrayList<>();
+            for (RecordSchema.Component component : schema.components()) {
+                if (component.variable().map(names::find).orElse(null)
+                        instanceof NameBindings.Known(Value value)) {
+                    if (component.type() instanceof ValueType.Secret) {
+                        SecretTexts.tellAll(value, calls.secrets()::add);
+                    }
+                    given.put(component.name(), value);
+                    variables.add(component.variable().orElseThrow());
+                }
+            }
+            DiagnosticCollector problems = new DiagnosticCollector();
+            return schema.decode(YamlNodes.of(new Value.Fields(given), play.span()), problems)
+                    .orElseThrow(() ->
+                            Failure.of(
+                                            Failure.Kind.INVALID,
+                                            "a service guard cannot use the variables of " + host)
+                                    .why(problems.sorted().getFirst().title())
+                                    .help("check " + String.join(", ", variables)));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.plan.AffectedMember;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tracks the interruptions of guarded services in one batch: which hosts wait for their turn, which
+ * have it, and which have a member down. Thread-safe.
+ */
+final class BatchInterruptions {
+    /**
+     * A member that was interrupted and is not back yet.
+     *
+     * @param mustReturn whether the act promised that it comes back
+     */
+    record Open(AffectedMember member, boolean mustReturn) {}
+
+    private final Map<String, List<AffectedMember>> waiting = new HashMap<>();
+    private final Set<String> admitted = new HashSet<>();
+    private final Map<String, List<Open>> open = new HashMap<>();
+
+    /** Whether the host may interrupt these members now; if not, it is queued. */
+    synchronized boolean requestTurn(String host, List<AffectedMember> members) {
+        if (members.isEmpty() || admitted.contains(host)) {
+            return true;
+        }
+        waiting.put(host, List.copyOf(members));
+        return false;
+    }
+
+    /** The members that a queued host is about to interrupt. */
+    synchronized List<AffectedMember> requestedBy(String host) {
+        return waiting.getOrDefault(host, List.of());
+    }
+
+    /** Gives these hosts the turn, and takes it from all others. */
+    synchronized void admit(List<String> hosts) {
+        admitted.clear();
+        admitted.addAll(hosts);
+    }
+
+    synchronized void open(String host, Open interruption) {
+        open.computeIfAbsent(host, _ -> new ArrayList<>()).add(interruption);
+    }
+
+    synchronized void close(String host, Open interruption) {
+        open.computeIfAbsent(host, _ -> new ArrayList<>()).remove(interruption);
+    }
+
+    /** The members that tasks of this host took down and that are not back yet. */
+    synchronized List<Open> openOn(String host) {
+        return List.copyOf(open.getOrDefault(host, List.of()));
+    }
+}

@@ -1,0 +1,214 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.IncludeConditionEvaluator;
+import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+/**
+ * Runs the tasks of a play on the hosts of one batch, so that no two members of a cluster are
+ * interrupted together.
+ *
+ * <p>Hosts go through the tasks in step. A host whose task would interrupt a cluster member is
+ * deferred before it changes anything. Deferred hosts then go in waves, each with at most one
+ * member per cluster, and a leader only once no follower of its cluster is waiting. A host that
+ * leaves a member down keeps its turn and runs ahead through the following tasks until the member
+ * is back.
+ */
+final class BatchSchedule {
+    /** Hosts that failed at a task; the batch stops there. */
+    record Failures(int task, List<HostFailure> hosts) {}
+
+    private final PlayGuards guards;
+    private final RunContext context;
+    private final Play play;
+    private final List<String> hosts;
+    private final BatchInterruptions interruptions = new BatchInterruptions();
+
+    /** The number of tasks that each host has finished. */
+    private final Map<String, Integer> progress = new HashMap<>();
+
+    private final Set<Integer> doneOnce = new HashSet<>();
+    private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
+
+    BatchSchedule(PlayGuards guards, List<String> hosts) {
+        this.guards = guards;
+        this.context = guards.context();
+        this.play = guards.play();
+        this.hosts = hosts;
+    }
+
+    Optional<Failures> run() throws InterruptedException {
+        for (int task = 0; task < play.tasks().size(); task++) {
+            int number = task;
+            List<String> due =
+                    hosts.stream()
+                            .filter(host -> progress.getOrDefault(host, 0) == number)
+                            .toList();
+            interruptions.admit(due.size() == 1 ? due : List.of());
+            Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runTask(due, task);
+            while (failures.isEmpty() && !deferred.isEmpty()) {
+                failures = runWave(nextWave(), task);
+            }
+            if (failures.isPresent()) {
+                return failures;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a host has finished every task of the play. */
+    boolean isDone(String host) {
+        return progress.getOrDefault(host, 0) == play.tasks().size();
+    }
+
+    private List<String> nextWave() throws InterruptedException {
+        List<String> waiting = hosts.stream().filter(deferred::containsKey).toList();
+        List<Boolean> leads =
+                waiting.size() == 1
+                        ? List.of(false)
+                        : context.parallel()
+                                .each(
+                                        waiting,
+                                        host -> guards.anyLeads(interruptions.requestedBy(host)));
+        List<String> followersFirst =
+                IntStream.range(0, waiting.size())
+                        .boxed()
+                        .sorted(Comparator.comparing(leads::get))
+                        .map(waiting::get)
+                        .toList();
+        List<String> wave = new ArrayList<>();
+        List<AffectedMember> taken = new ArrayList<>();
+        for (String host : followersFirst) {
+            List<AffectedMember> members = interruptions.requestedBy(host);
+            if (members.stream()
+                    .noneMatch(member -> taken.stream().anyMatch(member::mayShareClusterWith))) {
+                wave.add(host);
+                taken.addAll(members);
+            }
+        }
+        return wave;
+    }
+
+    private Optional<Failures> runWave(List<String> wave, int firstTask)
+            throws InterruptedException {
+        interruptions.admit(wave);
+        List<String> running = wave;
+        for (int task = firstTask; task < play.tasks().size() && !running.isEmpty(); task++) {
+            Optional<Failures> failures = runTask(running, task);
+            if (failures.isPresent()) {
+                return failures;
+            }
+            running =
+                    running.stream().filter(host -> !interruptions.openOn(host).isEmpty()).toList();
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {
+        context.stop().check();
+        Task task = play.tasks().get(number);
+        due.stream()
+                .filter(host -> !deferred.containsKey(host))
+                .forEach(host ->
+                        IncludeConditionEvaluator.enter(
+                                play, number, context.host(host), context.values()));
+        List<String> doing = task.runOnce() ? once(task, number, due) : due;
+        List<HostResult> results =
+                context.parallel().each(doing, host -> runOn(host, task, number));
+        Map<String, HostResult> resultByHost = new HashMap<>();
+        IntStream.range(0, doing.size())
+                .forEach(i -> resultByHost.put(doing.get(i), results.get(i)));
+        List<HostFailure> failed = new ArrayList<>();
+        boolean stopped = false;
+        for (String host : due) {
+            switch (checkMembers(
+                    host, number, resultByHost.getOrDefault(host, new HostResult.Well()))) {
+                case HostResult.Well _ -> progress.put(host, number + 1);
+                case HostResult.Deferred _ -> {}
+                case HostResult.Stopped _ -> stopped = true;
+                case HostResult.Failed result ->
+                        failed.add(
+                                new HostFailure(host, result.failure(), Optional.empty(), false));
+            }
+        }
+        if (failed.isEmpty() && stopped) {
+            throw new InterruptedException();
+        }
+        return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
+    }
+
+    /** The host that runs a {@code run_once} task; none if an earlier wave has run it. */
+    private List<String> once(Task task, int number, List<String> due) {
+        if (due.isEmpty() || doneOnce.contains(number)) {
+            return List.of();
+        }
+        return List.of(
+                IncludeConditionEvaluator.once(
+                                play,
+                                task,
+                                due.stream().map(context::host).toList(),
+                                context.values())
+                        .name());
+    }
+
+    /** Fails a host that ends the play with a member down that was only to be restarted. */
+    private HostResult checkMembers(String host, int task, HostResult result) {
+        if (task < play.tasks().size() - 1 || !(result instanceof HostResult.Well)) {
+            return result;
+        }
+        return interruptions.openOn(host).stream()
+                .filter(BatchInterruptions.Open::mustReturn)
+                .findFirst()
+                .map(BatchInterruptions.Open::member)
+                .<HostResult>map(member ->
+                        new HostResult.Failed(
+                                host,
+                                Failure.of(
+                                                Failure.Kind.FAILED,
+                                                member.service()
+                                                        + " did not come back on "
+                                                        + member.host())
+                                        .why("it was interrupted, and nothing has started it again")
+                                        .help(
+                                                "start it there; after a reboot, check that its unit is enabled")))
+                .orElse(result);
+    }
+
+    /** Never throws: one host must not abort the others in the middle of a task. */
+    private HostResult runOn(String host, Task task, int number) {
+        HostTaskRun run =
+                Objects.requireNonNullElseGet(
+                        deferred.remove(host),
+                        () -> new HostTaskRun(guards, interruptions, task, number, host));
+        try {
+            HostResult result = run.run();
+            if (result instanceof HostResult.Deferred) {
+                deferred.put(host, run);
+            } else if (result instanceof HostResult.Well) {
+                if (task.runOnce()) {
+                    doneOnce.add(number);
+                }
+                for (String learner : task.runOnce() ? hosts : List.of(host)) {
+                    run.learnt()
+                            .forEach((name, value) -> context.values().put(learner, name, value));
+                }
+            }
+            return result;
+        } catch (InterruptedException stopped) {
+            return new HostResult.Stopped();
+        }
+    }
+}

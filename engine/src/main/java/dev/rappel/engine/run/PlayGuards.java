@@ -1,0 +1,111 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.MemberFinder;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The service guards of one partition of a play during a run. */
+record PlayGuards(
+        RunContext context, Play play, PlayPlan plan, HostPartitions partitions, boolean serial) {
+    /** How often a host may drop its connection while a member is awaited. */
+    private static final int MAX_RECONNECTS = 3;
+
+    MemberFinder finder() {
+        return new MemberFinder(context.calls(), play, context.values());
+    }
+
+    TaskHostAccess host(Event.TaskPlace place, String host, RunAs rights)
+            throws Failure, InterruptedException {
+        return TaskHostAccess.hosts(context, partitions, place, host, rights);
+    }
+
+    /** The place for events that belong to no task. */
+    Event.TaskPlace placeOf(String host) {
+        return new Event.TaskPlace(plan.number(), 0, 0, host, "service guard");
+    }
+
+    /** Whether one of the members leads its cluster now; false if that is unknown. */
+    boolean anyLeads(List<AffectedMember> members) throws InterruptedException {
+        for (AffectedMember member : members) {
+            try {
+                if (context.stop()
+                        .breakable(() ->
+                                member.member()
+                                        .isLeader(
+                                                host(
+                                                        placeOf(member.host()),
+                                                        member.host(),
+                                                        member.rights())))) {
+                    return true;
+                }
+            } catch (Failure unreachable) {
+                // The host's next task reports it.
+            }
+        }
+        return false;
+    }
+
+    /** Asks a member's guard about the live state. */
+    GuardVerdict canSpare(
+            Event.TaskPlace place, AffectedMember member, ServiceMember.Purpose purpose)
+            throws Failure, InterruptedException {
+        return member.member()
+                .canSpare(
+                        host(place, member.host(), member.rights()),
+                        ServiceMember.Situation.live(purpose, serial));
+    }
+
+    /** Waits for a member, through a reboot of its host if necessary; false if it is stopped. */
+    boolean awaitBack(Event.TaskPlace place, AffectedMember member)
+            throws Failure, InterruptedException {
+        for (int reconnects = 0; ; reconnects++) {
+            TaskHostAccess host = host(place, member.host(), member.rights());
+            try {
+                return member.member().awaitBack(host);
+            } catch (Failure failure) {
+                if (failure.kind() != Failure.Kind.UNREACHABLE || reconnects == MAX_RECONNECTS) {
+                    throw failure;
+                }
+                new Reconnector(context, place, member.host()).markLost(failure);
+            }
+        }
+    }
+
+    /**
+     * Locks the members' clusters against other partitions and concurrent rollbacks.
+     *
+     * @param locks receives each lock as soon as it is held
+     */
+    void lockClusters(
+            Event.TaskPlace place, List<AffectedMember> members, List<DisruptionMutex.Held> locks)
+            throws InterruptedException {
+        SortedMap<String, String> hostByCluster =
+                new TreeMap<>(); // one order everywhere: no deadlock
+        members.forEach(member ->
+                hostByCluster.put(
+                        member.service() + " " + member.member().clusterId().orElse(""),
+                        member.host()));
+        for (Map.Entry<String, String> cluster : hostByCluster.entrySet()) {
+            locks.add(
+                    context.disruptionLocks()
+                            .take(
+                                    cluster.getKey(),
+                                    cluster.getValue(),
+                                    text ->
+                                            context.tell(
+                                                    new Event.Progress(
+                                                            context.now(), place, text))));
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/**
+ * Asks the service guards before a rollback restarts or stops a cluster member. The clusters stay
+ * locked until the rollback of the host has ended.
+ */
+final class RollbackGuard implements AutoCloseable {
+    private final List<DisruptionMutex.Held> locks = new ArrayList<>();
+    private final SequencedMap<StartedChange, List<AffectedMember>> affected =
+            new LinkedHashMap<>();
+
+    /**
+     * Checks all changes before the first is undone, so that a refusal leaves the host as it is.
+     */
+    void checkAll(List<StartedChange> changes) throws Failure, InterruptedException {
+        for (StartedChange change : changes) {
+            List<AffectedMember> members = change.membersAffectedByUndo();
+            if (!members.isEmpty()) {
+                affected.put(change, members);
+            }
+        }
+        if (affected.isEmpty()) {
+            return;
+        }
+        StartedChange first = affected.firstEntry().getKey();
+        first.guards()
+                .lockClusters(
+                        first.place(),
+                        affected.values().stream().flatMap(List::stream).toList(),
+                        locks);
+        for (Map.Entry<StartedChange, List<AffectedMember>> entry : affected.entrySet()) {
+            check(entry.getKey(), entry.getValue());
+        }
+    }
+
+    /** Whether undoing this change interrupts a member. */
+    boolean covers(StartedChange change) {
+        return affected.containsKey(change);
+    }
+
+    /**
+     * Checks again right before a change is undone; an earlier step may have stopped the member.
+     */
+    void check(StartedChange change) throws Failure, InterruptedException {
+        check(change, change.membersAffectedByUndo());
+    }
+
+    private static void check(StartedChange change, List<AffectedMember> members)
+            throws Failure, InterruptedException {
+        PlayGuards guards = change.guards();
+        for (AffectedMember member : members) {
+            GuardVerdict verdict =
+                    guards.canSpare(change.place(), member, ServiceMember.Purpose.ROLLBACK);
+            if (verdict instanceof GuardVerdict.Denied denied && denied.remedy().isPresent()) {
+                try {
+                    member.member()
+                            .prepare(
+                                    guards.host(change.place(), member.host(), member.rights()),
+                                    denied.remedy().get());
+                } catch (Failure failure) {
+                    // The cluster can spare the member: an election is better than no rollback.
+                    guards.context()
+                            .tell(
+                                    new Event.Progress(
+                                            guards.context().now(),
+                                            change.place(),
+                                            failure.getMessage()));
+                }
+            } else if (verdict instanceof GuardVerdict.Denied denied) {
+                throw refusal(change, denied);
+            }
+        }
+    }
+
+    /** The failure of a rollback that a guard has denied. */
+    static Failure refusal(StartedChange change, GuardVerdict.Denied denied) {
+        return Failure.of(Failure.Kind.STUCK, change.on() + " stays as it is now")
+                .why("it cannot be rolled back: " + denied.why())
+                .help(denied.help());
+    }
+
+    /** Waits for the members that the rollback has restarted. */
+    void awaitMembers() throws Failure, InterruptedException {
+        for (Map.Entry<StartedChange, List<AffectedMember>> entry : affected.entrySet()) {
+            for (AffectedMember member : entry.getValue()) {
+                var _ = entry.getKey().guards().awaitBack(entry.getKey().place(), member);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        locks.forEach(DisruptionMutex.Held::close);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.MemberFinder;
+import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+
+/** The service guards as one turn of a task on one host uses them. */
+record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
+
+    /** The members that go down with these targets now. */
+    List<AffectedMember> affectedBy(
+            List<Disruption.Target> targets, CallResolution.Ready<?, ?> ready)
+            throws Failure, InterruptedException {
+        return targets.isEmpty()
+                ? List.of()
+                : play.finder()
+                        .affectedBy(
+                                targets, play.host(place, ready.on(), ready.rights()), task, ready);
+    }
+
+    /** Records that an act has taken members down. */
+    void interrupted(Act act, List<AffectedMember> members) {
+        boolean mustReturn =
+                MemberFinder.guardedDisruptions(act).stream()
+                        .allMatch(disruption -> disruption.extent() == Disruption.Extent.TEMPORARY);
+        members.forEach(member ->
+                batch.open(place.host(), new BatchInterruptions.Open(member, mustReturn)));
+    }
+
+    /**
+     * Waits for the interrupted members that are running again. Any act may have started one.
+     *
+     * @return whether a member has come back
+     */
+    boolean awaitMembers() throws Failure, InterruptedException {
+        boolean returned = false;
+        for (BatchInterruptions.Open open : batch.openOn(place.host())) {
+            if (play.awaitBack(place, open.member())) {
+                batch.close(place.host(), open);
+                returned = true;
+            }
+        }
+        return returned;
+    }
+}

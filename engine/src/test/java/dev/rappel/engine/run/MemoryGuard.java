@@ -1,0 +1,126 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/**
+ * Guards a service on {@link MemoryHosts}. The key {@code member} names a host's cluster, {@code
+ * db=down} marks the member as down, and {@code leader} as the leader. A cluster spares one member.
+ */
+final class MemoryGuard implements ServiceGuard {
+    private static final Act TRANSFER = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer");
+
+    /** Every call but {@link #affectedMembers}, such as {@code h1 ACT}, in order. */
+    final List<String> calls = Collections.synchronizedList(new ArrayList<>());
+
+    final AtomicInteger searches = new AtomicInteger();
+    private final MemoryHosts hosts;
+
+    MemoryGuard(MemoryHosts hosts) {
+        this.hosts = hosts;
+    }
+
+    @Override
+    public String service() {
+        return "db";
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings) {
+        searches.incrementAndGet();
+        String cluster = hosts.of(host.name()).get("member");
+        return cluster == null || isDown(host.name())
+                ? List.of()
+                : List.of(new MemoryMember(cluster));
+    }
+
+    private boolean isDown(String host) {
+        return "down".equals(hosts.of(host).get("db"));
+    }
+
+    private final class MemoryMember implements ServiceMember {
+        private final String cluster;
+
+        MemoryMember(String cluster) {
+            this.cluster = cluster;
+        }
+
+        private List<String> peers(HostAccess host) {
+            return Stream.of("h1", "h2", "h3")
+                    .filter(other ->
+                            !other.equals(host.name())
+                                    && cluster.equals(hosts.of(other).get("member")))
+                    .toList();
+        }
+
+        @Override
+        public Optional<String> clusterId() {
+            return Optional.of(cluster);
+        }
+
+        @Override
+        public boolean isLeader(HostAccess host) {
+            return hosts.of(host.name()).containsKey("leader");
+        }
+
+        @Override
+        public boolean isStartedBy(Disruption.Target target) {
+            return target.equals(new Disruption.Unit("db"));
+        }
+
+        @Override
+        public GuardVerdict canSpare(HostAccess host, Situation situation) {
+            calls.add(host.name() + " " + situation.purpose());
+            long down =
+                    peers(host).stream().filter(MemoryGuard.this::isDown).count()
+                            - situation.started().size();
+            if (down > 0 || !situation.stopped().isEmpty()) {
+                return new GuardVerdict.Denied(
+                        GuardVerdict.Reason.PEERS_UNHEALTHY,
+                        "no quorum would remain",
+                        "",
+                        ModuleCall.nothing());
+            }
+            return isLeader(host)
+                    ? new GuardVerdict.Denied(
+                            GuardVerdict.Reason.LEADER,
+                            "it leads",
+                            "",
+                            ModuleCall.nothing(),
+                            Optional.of(TRANSFER))
+                    : new GuardVerdict.Allowed(ModuleCall.nothing());
+        }
+
+        @Override
+        public void prepare(HostAccess host, Act remedy) {
+            calls.add(host.name() + " transfer");
+            hosts.of(host.name()).remove("leader");
+            hosts.of(peers(host).getFirst()).put("leader", "yes");
+        }
+
+        @Override
+        public boolean awaitBack(HostAccess host) throws Failure {
+            if (hosts.of(host.name()).remove("never_back") != null) {
+                throw Failure.of(Failure.Kind.FAILED, "the member is not back");
+            }
+            if (!isDown(host.name())) {
+                calls.add(host.name() + " back");
+            }
+            return !isDown(host.name());
+        }
+    }
+}

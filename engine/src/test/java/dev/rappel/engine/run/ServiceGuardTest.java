@@ -1,0 +1,250 @@
+package dev.rappel.engine.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the engine guarantees for any service that has a guard. */
+final class ServiceGuardTest {
+    private static final String RESTART = "  - keep: {key: pid, value: new, mode: restarts}\n";
+    private static final String STOP = "  - keep: {key: db, value: down, mode: stops}\n";
+    private static final String START = "  - keep: {key: db, value: up, mode: starts}\n";
+    private static final String EDIT = "  - keep: {key: conf, value: new}\n";
+
+    private final Trial trial;
+    private final MemoryGuard guard;
+
+    ServiceGuardTest(@TempDir Path directory) {
+        trial = new Trial(directory);
+        guard = new MemoryGuard(trial.hosts);
+        trial.modules = KeepModule.ALL.guardedBy(List.of(guard));
+        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).put("member", "a"));
+        trial.hosts.of("h1").put("leader", "yes");
+        trial.afterPlan = guard.calls::clear;
+    }
+
+    private static String play(String keywords, String tasks) {
+        return "- hosts: all\n" + keywords + "  tasks:\n" + tasks;
+    }
+
+    private PlayPlan plan() {
+        return trial.plans.getFirst().plays().getFirst();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n", "  serial: 2\n"})
+    void members_restart_one_at_a_time_with_the_leader_last(String strategy) throws Exception {
+        assertThat(trial.run(play(strategy, EDIT + RESTART)).failure()).isEmpty();
+
+        assertThat(guard.calls)
+                .containsExactly(
+                        "h2 ACT",
+                        "h2 back",
+                        "h3 ACT",
+                        "h3 back",
+                        "h1 ACT",
+                        "h1 transfer",
+                        "h1 ACT",
+                        "h1 back");
+        assertThat(plan().clusters())
+                .containsExactly(
+                        new GuardedCluster(
+                                "db",
+                                Optional.of("a"),
+                                List.of("h2", "h3", "h1"),
+                                Optional.of("h1"),
+                                List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n"})
+    void the_order_follows_a_leader_that_moves(String strategy) throws Exception {
+        trial.hosts.onPut =
+                (host, _) -> {
+                    if (host.equals("h2")) {
+                        trial.hosts.of("h1").remove("leader");
+                        trial.hosts.of("h3").put("leader", "yes");
+                    }
+                };
+
+        assertThat(trial.run(play(strategy, RESTART)).failure()).isEmpty();
+
+        assertThat(trial.hosts.done())
+                .containsExactly("h2 put pid=new", "h1 put pid=new", "h3 put pid=new");
+    }
+
+    @Test
+    void the_leader_goes_last_when_the_restart_is_known_later() throws Exception {
+        String later =
+                "  - keep: {key: conf, mode: looks}\n    register: seen\n"
+                        + RESTART
+                        + "    when: seen.text == 'new'\n";
+
+        assertThat(trial.run(play("  serial: 1\n", EDIT + later)).failure()).isEmpty();
+
+        assertThat(plan().clusters()).isEmpty();
+        assertThat(guard.calls)
+                .filteredOn(call -> call.endsWith("back"))
+                .containsExactly("h2 back", "h3 back", "h1 back");
+    }
+
+    @Test
+    void an_interruption_lasts_from_the_stop_to_the_start() throws Exception {
+        String once = "  - keep: {key: note, value: once}\n    run_once: true\n";
+
+        assertThat(
+                        trial.run(
+                                        play(
+                                                "",
+                                                STOP
+                                                        + EDIT
+                                                        + once
+                                                        + START
+                                                        + "  - keep: {key: end, value: x}\n"))
+                                .failure())
+                .isEmpty();
+
+        assertThat(trial.hosts.done().subList(0, 10))
+                .containsExactly(
+                        "h2 put db=down",
+                        "h2 put conf=new",
+                        "h2 put note=once",
+                        "h2 put db=up",
+                        "h3 put db=down",
+                        "h3 put conf=new",
+                        "h3 put db=up",
+                        "h1 put db=down",
+                        "h1 put conf=new",
+                        "h1 put db=up");
+        assertThat(trial.hosts.done().subList(10, 13)).allMatch(done -> done.endsWith("put end=x"));
+    }
+
+    @Test
+    void a_deferred_loop_continues_with_its_turn() throws Exception {
+        String loop =
+                "  - keep: {key: '{{item}}', value: x, mode: '{{item}}'}\n    loop: [plain, restarts]\n";
+
+        Event.RunEnded end = trial.run(play("", loop));
+
+        assertThat(trial.hosts.done())
+                .hasSize(6)
+                .endsWith("h2 put restarts=x", "h3 put restarts=x", "h1 put restarts=x");
+        assertThat(end.hosts()).allMatch(host -> host.changed() == 2 && host.same() == 0);
+    }
+
+    @Test
+    void stopping_every_member_is_blocked_in_the_plan() throws Exception {
+        assertThat(trial.kindOf(play("  serial: 1\n", STOP))).isEqualTo(Failure.Kind.REFUSED);
+
+        assertThat(
+                        trial.plans
+                                .getFirst()
+                                .outlooks()
+                                .filter(PlannedOutcome.Blocked.class::isInstance))
+                .hasSize(2);
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void a_stop_in_one_play_counts_in_the_next() throws Exception {
+        String plays = "- hosts: h2\n  tasks:\n" + STOP + "- hosts: h3\n  tasks:\n" + RESTART;
+
+        assertThat(trial.kindOf(plays)).isEqualTo(Failure.Kind.REFUSED);
+
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void a_member_that_the_play_starts_first_counts_as_back() throws Exception {
+        trial.hosts.of("h3").put("db", "down");
+        String plays = "- hosts: h3\n  tasks:\n" + START + "- hosts: h2\n  tasks:\n" + RESTART;
+
+        assertThat(trial.run(plays).failure()).isEmpty();
+    }
+
+    @Test
+    void allow_outage_turns_the_guard_off() throws Exception {
+        assertThat(trial.run(play("  allow_outage: true\n", STOP)).failure()).isEmpty();
+
+        assertThat(plan().allowsOutage()).isTrue();
+        assertThat(trial.hosts.done()).hasSize(3);
+        assertThat(guard.searches).hasValue(0);
+    }
+
+    @Test
+    void a_play_that_interrupts_nothing_asks_no_guard() throws Exception {
+        assertThat(trial.run(play("  serial: 1\n", EDIT)).failure()).isEmpty();
+
+        assertThat(guard.searches).hasValue(0);
+    }
+
+    @Test
+    void a_member_that_fails_after_the_plan_stops_the_roll() throws Exception {
+        trial.afterPlan = () -> trial.hosts.of("h3").put("db", "down");
+
+        assertThat(trial.kindOf(play("  serial: 1\n", RESTART))).isEqualTo(Failure.Kind.REFUSED);
+
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void a_member_that_does_not_come_back_is_rolled_back_and_the_others_are_not_interrupted()
+            throws Exception {
+        trial.hosts.of("h3").put("never_back", "yes");
+
+        assertThat(trial.kindOf(play("", EDIT + RESTART))).isEqualTo(Failure.Kind.PUT_BACK);
+
+        assertThat(trial.hosts.of("h2")).containsEntry("pid", "new").containsEntry("conf", "new");
+        assertThat(trial.hosts.of("h3")).doesNotContainKeys("pid", "conf");
+        assertThat(trial.hosts.of("h1")).doesNotContainKeys("pid", "conf");
+        assertThat(guard.calls).contains("h3 ROLLBACK").doesNotContain("h1 ACT", "h2 ROLLBACK");
+    }
+
+    @Test
+    void a_rollback_that_would_cost_the_quorum_leaves_the_host_as_it_is() throws Exception {
+        trial.hosts.onPut =
+                (_, key) -> trial.hosts.of("h3").put("db", key.equals("last") ? "down" : "up");
+
+        assertThat(
+                        trial.kindOf(
+                                play(
+                                        "  serial: 1\n",
+                                        RESTART
+                                                + "  - keep: {key: last, value: x, mode: fails}\n")))
+                .isEqualTo(Failure.Kind.STUCK);
+
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");
+    }
+
+    @Test
+    void a_restart_after_which_the_member_stays_down_fails_the_host() throws Exception {
+        trial.hosts.onPut = (host, _) -> trial.hosts.of(host).put("db", "down");
+
+        assertThat(trial.kindOf(play("", RESTART))).isEqualTo(Failure.Kind.PUT_BACK);
+
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 drop pid");
+    }
+
+    @Test
+    void each_cluster_has_its_own_order() throws Exception {
+        trial.hosts.of("h3").put("member", "b");
+
+        assertThat(trial.run(play("", RESTART)).failure()).isEmpty();
+
+        assertThat(plan().clusters())
+                .extracting(GuardedCluster::hosts)
+                .containsExactly(List.of("h2", "h1"), List.of("h3"));
+        assertThat(trial.hosts.done().getLast()).isEqualTo("h1 put pid=new");
+    }
+}

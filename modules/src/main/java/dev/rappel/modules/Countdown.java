@@ -1,0 +1,26 @@
+package dev.rappel.modules;
+
+import java.time.Duration;
+
+/** The time left of a wait. Prints as {@code (3/20s)} for progress messages. */
+public final class Countdown {
+    private final long start = System.nanoTime();
+    private final Duration limit;
+
+    public Countdown(Duration limit) {
+        this.limit = limit;
+    }
+
+    public Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    public boolean isOver() {
+        return elapsed().compareTo(limit) >= 0;
+    }
+
+    @Override
+    public String toString() {
+        return "(%d/%ds)".formatted(elapsed().toSeconds(), limit.toSeconds());
+    }
+}

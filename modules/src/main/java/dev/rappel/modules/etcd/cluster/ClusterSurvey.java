@@ -1,0 +1,113 @@
+package dev.rappel.modules.etcd.cluster;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Queries every member of one host's cluster, whichever hosts the play has. Members on hosts of the
+ * play are reached over SSH; the others, as after {@code --limit}, at their client URLs through
+ * this host. Members of other clusters are ignored.
+ */
+public final class ClusterSurvey {
+    /** With more hosts than a cluster has, querying all of them for each would be quadratic. */
+    private static final int MAX_HOSTS_AT_ONCE = 9;
+
+    private ClusterSurvey() {}
+
+    /** The state of the host's cluster; only its own member's report if the cluster is unknown. */
+    public static ClusterState of(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        if (host.partitionHosts().size() > MAX_HOSTS_AT_ONCE) {
+            ClusterState state =
+                    withRemoteMembers(
+                            host, connections, ClusterQuery.of(List.of(host), connections));
+            if (!state.listed().isEmpty() && missing(state).isEmpty()) {
+                return state;
+            }
+        }
+        ClusterState all = ClusterQuery.at(host, connections);
+        Optional<Long> cluster = clusterOf(host, connections, all);
+        List<MemberReport> own =
+                all.seen().stream()
+                        .filter(report ->
+                                report instanceof MemberReport.Answered answered
+                                        ? cluster.equals(Optional.of(answered.status().cluster()))
+                                        : report.host().equals(host.name()))
+                        .toList();
+        return withRemoteMembers(host, connections, new ClusterState(own, all.units()));
+    }
+
+    /** Like {@link ClusterQuery#at}, plus the members that have no host in the play. */
+    public static ClusterState beyondPlay(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        ClusterState state = ClusterQuery.at(host, connections);
+        return state.silent().isEmpty() && state.isOneCluster()
+                ? withRemoteMembers(host, connections, state)
+                : state;
+    }
+
+    /**
+     * A member that does not answer belongs to the one cluster that misses a member of its name.
+     */
+    private static Optional<Long> clusterOf(
+            HostAccess host, MemberAccessByHost connections, ClusterState all)
+            throws Failure, InterruptedException {
+        Optional<MemberReport.Answered> self = all.on(host.name());
+        if (self.isPresent() || all.answered().isEmpty()) {
+            return self.map(answered -> answered.status().cluster());
+        }
+        Optional<String> name =
+                ConfiguredMember.read(host, connections.of(host).unit())
+                        .map(ConfiguredMember::name);
+        List<Long> candidates =
+                all.answered().stream()
+                        .filter(answered ->
+                                answered.members().stream()
+                                        .anyMatch(listed ->
+                                                name.equals(Optional.of(listed.name()))
+                                                        && all.byId(listed.id()).isEmpty()))
+                        .map(answered -> answered.status().cluster())
+                        .distinct()
+                        .toList();
+        return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
+    }
+
+    private static List<ListedMember> missing(ClusterState state) {
+        return state.listed().stream().filter(listed -> state.byId(listed.id()).isEmpty()).toList();
+    }
+
+    private static ClusterState withRemoteMembers(
+            HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        List<ListedMember> missing = missing(state);
+        if (missing.isEmpty()) {
+            return state;
+        }
+        String clusterVersion = state.answered().getFirst().clusterVersion();
+        List<MemberReport> reports = new ArrayList<>(state.seen());
+        Parallel.all(missing, member -> remote(host, connections.of(host), member, clusterVersion))
+                .forEach(report -> report.ifPresent(reports::add));
+        return new ClusterState(reports, state.units());
+    }
+
+    private static Optional<MemberReport> remote(
+            HostAccess via, MemberAccess access, ListedMember member, String clusterVersion)
+            throws InterruptedException {
+        for (String url : member.clientUrls()) {
+            // An advertised URL may lead to a load balancer, and so to any member.
+            if (!Endpoint.isLocalUrl(url)
+                    && ClusterQuery.remote(via, access, member, url, clusterVersion)
+                            instanceof MemberReport.Answered answered
+                    && answered.status().id() == member.id()) {
+                return Optional.of(answered);
+            }
+        }
+        return Optional.empty();
+    }
+}

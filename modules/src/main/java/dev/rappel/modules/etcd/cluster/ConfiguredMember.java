@@ -1,0 +1,43 @@
+package dev.rappel.modules.etcd.cluster;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a running member's own options say about it and its peers. The cluster may have changed
+ * since they were written.
+ *
+ * @param peerUrls one URL for each other member in {@code initial-cluster}
+ */
+public record ConfiguredMember(String name, List<String> peerUrls) {
+    public ConfiguredMember {
+        peerUrls = List.copyOf(peerUrls);
+    }
+
+    /** Reads the options of the unit's process; empty if they are not readable. */
+    public static Optional<ConfiguredMember> read(HostAccess host, String unit)
+            throws Failure, InterruptedException {
+        RunningMemberOptions options;
+        try {
+            options = RunningMemberOptions.of(host, unit);
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+        String name = options.option("name").orElse("default");
+        Map<String, String> urlByName = new LinkedHashMap<>();
+        for (String entry : options.option("initial-cluster").orElse("").split(",", -1)) {
+            String[] parts = entry.strip().split("=", 2);
+            if (parts.length == 2 && !parts[0].equals(name)) {
+                urlByName.putIfAbsent(parts[0], parts[1]);
+            }
+        }
+        return Optional.of(new ConfiguredMember(name, List.copyOf(urlByName.values())));
+    }
+}

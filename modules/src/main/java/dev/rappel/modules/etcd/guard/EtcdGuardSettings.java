@@ -1,0 +1,78 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.WithMemberAccess;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The variables that the guard reads: the same that the etcd modules take their defaults from. */
+record EtcdGuardSettings(
+        @DefaultFromVariable("etcd_quorum_timeout") @DefaultValue("20s") Duration quorumTimeout,
+        @DefaultFromVariable("etcd_start_deadline") @DefaultValue("3m") Duration startDeadline) {
+
+    /** Read alone, so that a mistake in another variable blocks nothing on a host without etcd. */
+    record ConfiguredUnit(
+            @DefaultFromVariable(MemberAccess.UNIT_VARIABLE) @DefaultValue("etcd") String unit) {}
+
+    static String unit(GuardSettings settings, String host) throws Failure {
+        Optional<MemberAccess> own = ofTask(settings, host);
+        return own.isPresent()
+                ? own.get().unit()
+                : settings.fromVariables(ConfiguredUnit.class, host).unit();
+    }
+
+    /**
+     * Returns how to reach the members of the cluster of {@code member}. A member in another unit
+     * than the configured one is expected in that unit on its peers too.
+     *
+     * @param alone whether it is the host's only member, to which {@code etcd_endpoint} then
+     *     applies
+     */
+    static MemberAccessByHost connections(
+            GuardSettings settings, HostAccess host, HostMembers.Member member, boolean alone)
+            throws Failure {
+        MemberAccess own = access(settings, host.name());
+        boolean configured = HostMembers.isSameUnit(own.unit(), member.unit());
+        Map<String, MemberAccess> byHost = new ConcurrentHashMap<>();
+        return peer ->
+                byHost.computeIfAbsent(
+                        peer.name(),
+                        name -> {
+                            MemberAccess access;
+                            try {
+                                access = access(settings, name);
+                            } catch (Failure invalid) {
+                                access = own; // reported when that host's own member is interrupted
+                            }
+                            return configured
+                                    ? access
+                                    : new MemberAccess(
+                                            HostMembers.withoutSuffix(member.unit()),
+                                            access.endpoint().filter(_ -> alone),
+                                            access.cacert(),
+                                            access.cert(),
+                                            access.key(),
+                                            access.user(),
+                                            access.password());
+                        });
+    }
+
+    private static MemberAccess access(GuardSettings settings, String host) throws Failure {
+        Optional<MemberAccess> own = ofTask(settings, host);
+        return own.isPresent() ? own.get() : settings.fromVariables(MemberAccess.class, host);
+    }
+
+    private static Optional<MemberAccess> ofTask(GuardSettings settings, String host) {
+        return settings.taskArguments(host)
+                .filter(WithMemberAccess.class::isInstance)
+                .map(arguments -> ((WithMemberAccess) arguments).access());
+    }
+}

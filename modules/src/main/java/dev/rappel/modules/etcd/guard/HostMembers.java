@@ -1,0 +1,122 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.DependentUnits;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The etcd members of one host, as {@code members.sh} reports them.
+ *
+ * @param affectedUnits the units that go down with those the script was asked about
+ */
+record HostMembers(List<Member> members, Set<String> affectedUnits) {
+    private static final String SCRIPT =
+            DependentUnits.SCRIPT + ScriptFactory.text(HostMembers.class, "members.sh");
+
+    /** What runs a member. */
+    enum Kind {
+        UNIT,
+        POD,
+        OTHER
+    }
+
+    enum State {
+        ACTIVE,
+        /** Starting, stopping, or about to. */
+        CHANGING,
+        STOPPED
+    }
+
+    /**
+     * @param unit its systemd unit; the configured unit for a member that has none
+     */
+    record Member(Kind kind, String unit, State state, boolean hasProcess) {
+        boolean isRunning() {
+            return hasProcess || state == State.ACTIVE;
+        }
+    }
+
+    static HostMembers query(
+            HostAccess host, String configuredUnit, List<Disruption.Target> targets)
+            throws Failure, InterruptedException {
+        Stream<String> units =
+                targets.stream()
+                        .flatMap(target ->
+                                target instanceof Disruption.Unit(String name)
+                                        ? Stream.of(name)
+                                        : Stream.empty());
+        ScriptResult reply =
+                host.run(
+                        ScriptFactory.reading(
+                                SCRIPT,
+                                Stream.concat(Stream.of(configuredUnit), units)
+                                        .toArray(String[]::new)));
+        if (!reply.ok()) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot tell whether etcd runs on " + host.name())
+                    .evidence(reply.lastLines());
+        }
+        return parse(reply.out());
+    }
+
+    static HostMembers parse(String output) {
+        List<Member> members = new ArrayList<>();
+        Set<String> affected = new HashSet<>();
+        for (String line : output.lines().toList()) {
+            String[] fields = line.split(" ", -1);
+            if (fields[0].equals("member") && fields.length == 5) {
+                members.add(
+                        new Member(
+                                Kind.valueOf(fields[1].toUpperCase(Locale.ROOT)),
+                                fields[2],
+                                State.valueOf(fields[3].toUpperCase(Locale.ROOT)),
+                                fields[4].equals("yes")));
+            } else if (fields[0].equals("affected") && fields.length == 2) {
+                affected.add(fields[1]);
+            }
+        }
+        return new HostMembers(members, affected);
+    }
+
+    /** The running members that go down with the targets. */
+    List<Member> affectedBy(List<Disruption.Target> targets) {
+        return members.stream()
+                .filter(Member::isRunning)
+                .filter(member ->
+                        targets.stream()
+                                .anyMatch(target ->
+                                        switch (target) {
+                                            case Disruption.WholeHost _ -> true;
+                                            case Disruption.Container(String name) ->
+                                                    member.kind() == Kind.POD
+                                                            && name.equals("etcd");
+                                            case Disruption.Unit _ ->
+                                                    affectedUnits.contains(member.unit());
+                                        }))
+                .toList();
+    }
+
+    Optional<Member> find(String unit) {
+        return members.stream()
+                .filter(member -> isSameUnit(member.unit(), unit))
+                .max(Comparator.comparing(Member::isRunning));
+    }
+
+    static boolean isSameUnit(String one, String other) {
+        return withoutSuffix(one).equals(withoutSuffix(other));
+    }
+
+    static String withoutSuffix(String unit) {
+        return unit.replaceFirst("\\.service$", "");
+    }
+}
