@@ -683,6 +683,15 @@ final class ConnectIT {
     }
 
     @Test
+    void the_failed_hop_of_a_chain_is_named_once_and_gives_the_reason() {
+        Failure f = failure(target("inner", "-J", "jump:1,plain"));
+        assertThat(f.getMessage())
+                .containsOnlyOnce("through its jump host")
+                .contains("its jump host jump:");
+        assertThat(f.reason()).isEqualTo(SshReason.CONNECTION_REFUSED);
+    }
+
+    @Test
     void a_jump_host_in_trouble_is_named() {
         Failure f =
                 failure(
