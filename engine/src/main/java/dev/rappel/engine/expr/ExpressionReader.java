@@ -5,6 +5,7 @@ import dev.cel.common.CelIssue;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.CelValidationResult;
 import dev.cel.common.ast.CelExpr;
+import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
@@ -150,14 +151,14 @@ final class ExpressionReader {
         if (expected != ValueType.Simple.BOOL) {
             return error;
         }
-        return switch (words) {
-            case "a text" -> error.help("compare it: `… == 'word'`, or `… != ''`");
-            case "a whole number", "a number" -> error.help("compare it: `… > 0`");
-            case "a mapping" -> error.help("ask for its size: `size(…) > 0`");
-            default ->
-                    words.startsWith("a list")
-                            ? error.help("ask for its size: `size(…) > 0`")
-                            : error;
+        if (result.kind() == CelKind.LIST
+                || fits(new ValueType.Table(ValueType.Simple.ANY), result)) {
+            return error.help("ask for its size: `size(…) > 0`");
+        }
+        return switch (result.kind()) {
+            case STRING -> error.help("compare it: `… == 'word'`, or `… != ''`");
+            case INT, UINT, DOUBLE -> error.help("compare it: `… > 0`");
+            default -> error;
         };
     }
 

@@ -21,7 +21,8 @@ final class HostRange {
      * @param from where in the name the mistake begins
      * @param to where it ends
      */
-    record Wrong(int from, int to, String title, String help) implements Expansion {}
+    record Wrong(InventoryErrorCode code, int from, int to, String title, String help)
+            implements Expansion {}
 
     /** One bracket: its place in the name and what it runs through. */
     private record Run(
@@ -46,7 +47,7 @@ final class HostRange {
 
         WrongRange(int from, int to, String title, String help) {
             super(title, null, false, false);
-            this.wrong = new Wrong(from, to, title, help);
+            this.wrong = new Wrong(InventoryErrorCode.BAD_RANGE, from, to, title, help);
         }
     }
 
@@ -68,6 +69,7 @@ final class HostRange {
                 total = run.size() > most ? Long.MAX_VALUE : total * run.size();
                 if (total > most) {
                     return new Wrong(
+                            InventoryErrorCode.TOO_LARGE,
                             runs.getFirst().from(),
                             runs.getLast().to(),
                             "a range of more than " + most + " hosts",

@@ -152,9 +152,7 @@ final class InventoryDraft {
                     case HostRange.Wrong wrong -> {
                         Diagnostic bad =
                                 Diagnostic.error(
-                                        wrong.title().startsWith("a range of more")
-                                                ? InventoryErrorCode.TOO_LARGE
-                                                : InventoryErrorCode.BAD_RANGE,
+                                        wrong.code(),
                                         wrong.title(),
                                         places.at(
                                                 split.from() + wrong.from(),

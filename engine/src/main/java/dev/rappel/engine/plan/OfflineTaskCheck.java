@@ -114,7 +114,7 @@ public final class OfflineTaskCheck {
                 .map(wrong -> ((CallResolution.Wrong) wrong).diagnostic())
                 .filter(diagnostic -> diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE)
                 // Where it is shown nothing is masked; the plan tells it too.
-                .filter(d -> secrets.mask(d.title()).equals(d.title()))
+                .filter(d -> !secrets.occurIn(d.title()))
                 .findFirst()
                 .map(diagnostic -> on(play, task, host, diagnostic));
     }

@@ -26,6 +26,10 @@ public final class KnownSecrets {
         return masker.mask(text);
     }
 
+    public boolean occurIn(String text) {
+        return masker.findsSecretIn(text);
+    }
+
     /** The same failure as it can be shown: what programs printed may hold secrets. */
     public Failure mask(Failure failure) {
         Failure masked =

@@ -36,4 +36,8 @@ public final class SecretMasker {
     public String mask(String text) {
         return secrets.matcher(text).replaceAll(MASK);
     }
+
+    boolean findsSecretIn(String text) {
+        return secrets.matcher(text).find();
+    }
 }

@@ -73,7 +73,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
             host.pause(Duration.ofSeconds(args.delay()));
         }
         String before = "";
-        String told = "";
+        long reportedSecond = -1;
         while (true) {
             Duration left = timeout.minus(since(start));
             ProbeResult sight = look(host, args, before, left);
@@ -93,17 +93,16 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
                         .why(sight.seen())
                         .help("if it only needs more time, raise `timeout`");
             }
-            String now =
-                    "waiting until %s %s (%d/%ds): %s"
-                            .formatted(
-                                    subject(args),
-                                    wish(call),
-                                    used.toSeconds(),
-                                    args.timeout(),
-                                    sight.seen());
-            if (!now.equals(told)) {
-                host.reportProgress(now);
-                told = now;
+            if (used.toSeconds() > reportedSecond) {
+                reportedSecond = used.toSeconds();
+                host.reportProgress(
+                        "waiting until %s %s (%d/%ds): %s"
+                                .formatted(
+                                        subject(args),
+                                        wish(call),
+                                        reportedSecond,
+                                        args.timeout(),
+                                        sight.seen()));
             }
             before = sight.stamp();
             host.pause(BETWEEN);

@@ -50,13 +50,9 @@ public record PeerHandshake(
 
     /**
      * @param why in the words of TLS
+     * @param isForDate whether the other member reports this one's certificate or CA as expired
      */
-    public record Refusal(Refused who, String why) {
-        /** Whether it is for a date: of the certificate that was shown, or of its authority. */
-        boolean isForDate() {
-            return why.equals("certificate expired");
-        }
-    }
+    public record Refusal(Refused who, String why, boolean isForDate) {}
 
     public PeerHandshake {
         chain = List.copyOf(chain);
@@ -112,9 +108,13 @@ public record PeerHandshake(
                         alert.group(1).equalsIgnoreCase("certificate_required")
                                 ? UNKNOWN_AUTHORITY
                                 : alert.group(1).replace('_', ' ');
-                return Optional.of(new Refusal(Refused.THIS_ONE, why));
+                return Optional.of(
+                        new Refusal(
+                                Refused.THIS_ONE,
+                                why,
+                                alert.group(1).equalsIgnoreCase("certificate_expired")));
             }
-            return ofCertificate(e).map(why -> new Refusal(Refused.THE_OTHER, why));
+            return ofCertificate(e).map(why -> new Refusal(Refused.THE_OTHER, why, false));
         } catch (IOException e) {
             return Optional.empty();
         } finally {
