@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster that ran out of space takes writes again, and its files are small. */
 final class DefragIT {
-    private static final int QUOTA = 24_000_000;
+    static final int QUOTA = 24_000_000;
 
     /** One key is written until its old values fill the quota. */
-    private static final String FILL =
+    static final String FILL =
             """
             head -c 1000000 /dev/zero | tr '\\0' x > /tmp/value
             for i in $(seq 40); do

@@ -96,6 +96,11 @@ final class FaultedRun {
         LocalCommand.of("kill", "-" + name, Long.toString(process.pid())).run();
     }
 
+    /** Sends SIGKILL without the delay of starting {@code kill}. */
+    void kill() {
+        process.toHandle().destroyForcibly();
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }

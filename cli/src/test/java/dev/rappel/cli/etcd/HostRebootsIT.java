@@ -22,7 +22,7 @@ final class HostRebootsIT {
     private static final Path PLAYBOOK = Command.PLAYBOOKS.resolve("etcd-reboot-hosts.yml");
 
     /** A package that asks for a reboot, as a kernel does; the older version is installed. */
-    private static final String KERNEL =
+    static final String KERNEL =
             """
             mkdir -p /srv/repo /tmp/kernel/DEBIAN && cd /srv/repo
             printf '#!/bin/sh\\ntouch /run/reboot-required\\n' > /tmp/kernel/DEBIAN/postinst

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class RecoveryIT {
     private static final int RATE = 100;
 
-    private static final String TAKE =
+    static final String TAKE =
             """
             - hosts: etcd
               become: true
@@ -36,7 +36,7 @@ final class RecoveryIT {
                   run_once: true
             """;
 
-    private static final String DESTROY =
+    static final String DESTROY =
             "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd";
 
     private static TestSite site;
@@ -132,7 +132,7 @@ final class RecoveryIT {
     }
 
     /** Files for each member, named as the lab names them there. */
-    private static void issue(CertificateAuthority authority, List<LabMember> members, Path folder)
+    static void issue(CertificateAuthority authority, List<LabMember> members, Path folder)
             throws Exception {
         for (LabMember member : members) {
             Path own = Files.createDirectories(folder.resolve(member.name()));
@@ -164,7 +164,7 @@ final class RecoveryIT {
         assertThat(roll.cluster().etcdctl("put", "k", value).ok()).isTrue();
     }
 
-    private static Path snapshot(Path folder) throws Exception {
+    static Path snapshot(Path folder) throws Exception {
         try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
             return files.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
         }

@@ -73,6 +73,10 @@ final class TestRoll {
         return folder;
     }
 
+    Path inventory() {
+        return inventory;
+    }
+
     LabHost host(String name) throws Failure {
         return site.host(name);
     }

@@ -88,6 +88,23 @@ final class TestSite {
         return new TestRoll(cluster, this, folder, inventory(members, folder));
     }
 
+    /** Starts a second cluster, of a single member, beside that of {@link #cluster}. */
+    LabCluster otherCluster(String host, EtcdVersion version)
+            throws Failure, InterruptedException, IOException {
+        Path folder =
+                Files.createDirectories(hosts.folder().path().resolve("cluster-" + ++clusters));
+        return LabCluster.start(
+                ClusterSpec.of(1, version),
+                List.of(host(host)),
+                release(version),
+                folder,
+                ProgressListener.SILENT);
+    }
+
+    List<LabHost> hosts() {
+        return hosts.targets();
+    }
+
     /** No more than how to reach the hosts: what there is to know of etcd is found there. */
     Path inventory(List<LabHost> members, Path folder) throws IOException {
         StringBuilder text = new StringBuilder("etcd:\n  hosts:\n");
