@@ -460,22 +460,6 @@ final class AnsibleKeywordHints {
                             "leave it out, or make the key with `command: {argv: [ssh-keygen, …],"
                                     + " creates: …}`"));
 
-    private static final String RESTARTED =
-            "write `state: started` with `reads: [/etc/app.conf]`: it restarts the service when its"
-                    + " unit, its program or a file in `reads` has changed since it was started";
-
-    private static final String RELOADED =
-            "write `register: conf` on the task that writes the file, and after it a task `command:"
-                    + " systemctl reload NAME` with `when: conf.changed`";
-
-    /** Values that Ansible's modules take and ours do not. */
-    private static final Map<String, String> VALUES =
-            Map.of(
-                    "systemd.state=restarted", RESTARTED,
-                    "systemd.state=reloaded", RELOADED,
-                    "service.state=restarted", RESTARTED,
-                    "service.state=reloaded", RELOADED);
-
     /** Names that people expect an argument to have. */
     private static final Map<String, String> MEANT =
             Map.of(
@@ -529,10 +513,7 @@ final class AnsibleKeywordHints {
                     "package.autoremove", AUTOREMOVE,
                     "package.clean", CLEANING,
                     "package.deb", PACKAGE_FILE,
-                    "package.upgrade", UPGRADE,
-                    "systemd.daemon_reload",
-                            "leave the task out: `systemd` and `service` let systemd read its files"
-                                    + " again wherever that is needed");
+                    "package.upgrade", UPGRADE);
 
     /** The replacement for a task that names nothing to work on. */
     static Optional<String> insteadOfTaskWith(String module, YamlNode.Mapping arguments) {
@@ -540,11 +521,6 @@ final class AnsibleKeywordHints {
                 .flatMap(
                         e -> Optional.ofNullable(ALONE.get(module + "." + e.key().text())).stream())
                 .findFirst();
-    }
-
-    /** The replacement for a value that Ansible's module of that name takes. */
-    static Optional<String> insteadOfValue(String module, String argument, String value) {
-        return Optional.ofNullable(VALUES.get(module + "." + argument + "=" + value));
     }
 
     /**

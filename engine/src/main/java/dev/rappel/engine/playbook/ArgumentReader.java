@@ -15,7 +15,6 @@ import dev.rappel.engine.text.SourceTextReader;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
-import dev.rappel.engine.value.YamlErrorCode;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,20 +182,7 @@ final class ArgumentReader {
 
     private Optional<TemplatedValue> argument(DeclaredArgument argument, YamlNode.Entry entry) {
         YamlNode node = entry.value();
-        if (node instanceof YamlNode.Scalar scalar) {
-            Optional<String> instead =
-                    AnsibleKeywordHints.insteadOfValue(
-                            module.name(), argument.name(), scalar.text());
-            if (instead.isPresent()) {
-                problems.add(
-                        Diagnostic.error(
-                                        YamlErrorCode.UNKNOWN_WORD,
-                                        "`" + argument.name() + ": " + scalar + "` is Ansible's",
-                                        scalar.span())
-                                .help(instead.get()));
-                return Optional.empty();
-            }
-        }
+
         Optional<TemplatedValue> input =
                 switch (argument.meaning()) {
                     case VALUE -> value(node, argument.type());

@@ -40,7 +40,9 @@ public enum PlaybookErrorCode implements DiagnosticCode {
     NO_INVENTORY("R0336"),
     UNUSED_EXTRA("R0337"),
     /** A task with {@code run_once} that may run never, or more than once. */
-    NOT_ONCE("R0338");
+    NOT_ONCE("R0338"),
+    /** A command that stops a unit or the host, without {@code disrupts}. */
+    UNDECLARED_DISRUPTION("R0339");
 
     private final String id;
 

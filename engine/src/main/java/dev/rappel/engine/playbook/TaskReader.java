@@ -92,27 +92,30 @@ final class TaskReader {
     Optional<Task> read(TaskDraft draft, BecomeSettings play, Set<String> playTags, int number) {
         Given given = given(draft.node());
         Parts parts = parts(draft, given, play, playTags, number);
-        return given.module()
-                .map(module -> {
-                    YamlNode.Mapping node = draft.node();
-                    return new Task(
-                            parts.name(),
-                            module.spec(),
-                            parts.arguments(),
-                            parts.includes(),
-                            parts.when(),
-                            node.entry("register").flatMap(e -> registered(e.value())),
-                            parts.retry(),
-                            parts.loop(),
-                            node.entry("run_once")
-                                    .flatMap(e -> words.flag(e.value()))
-                                    .orElse(false),
-                            parts.delegate(),
-                            parts.around().become(),
-                            parts.layers(),
-                            parts.around().tags(),
-                            module.entry().key().span());
-                });
+        Optional<Task> task =
+                given.module()
+                        .map(module -> {
+                            YamlNode.Mapping node = draft.node();
+                            return new Task(
+                                    parts.name(),
+                                    module.spec(),
+                                    parts.arguments(),
+                                    parts.includes(),
+                                    parts.when(),
+                                    node.entry("register").flatMap(e -> registered(e.value())),
+                                    parts.retry(),
+                                    parts.loop(),
+                                    node.entry("run_once")
+                                            .flatMap(e -> words.flag(e.value()))
+                                            .orElse(false),
+                                    parts.delegate(),
+                                    parts.around().become(),
+                                    parts.layers(),
+                                    parts.around().tags(),
+                                    module.entry().key().span());
+                        });
+        task.ifPresent(new UnguardedCommandCheck(problems)::checkDeclared);
+        return task;
     }
 
     /** A module that a task names, and where. */

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Warns of commands that seem to interrupt a service in a play with a {@code guard}. The guard is
- * asked where a module says that it interrupts something; nobody can tell that of a command.
+ * Warns about commands that interrupt a service without {@code disrupts}, and so bypass the guards.
  */
 final class UnguardedCommandCheck {
+    private static final String DISRUPTS = "disrupts";
     private static final List<String> COMMAND = List.of("cmd", "argv");
 
     private static final Pattern INTERRUPTS =
@@ -24,12 +24,59 @@ final class UnguardedCommandCheck {
         this.problems = problems;
     }
 
+    /** Warns, in any play, if the command plainly stops a unit or the host. */
+    void checkDeclared(Task task) {
+        if (!takesDisrupts(task) || task.arguments().containsKey(DISRUPTS)) {
+            return;
+        }
+        for (String name : COMMAND) {
+            TemplatedValue command = task.arguments().get(name);
+            if (command != null) {
+                plainTarget(command)
+                        .ifPresent(target ->
+                                problems.add(
+                                        Diagnostic.warning(
+                                                        PlaybookErrorCode.UNDECLARED_DISRUPTION,
+                                                        "this command interrupts "
+                                                                + (target.equals("host")
+                                                                        ? "the host"
+                                                                        : "a service")
+                                                                + " without a guard",
+                                                        command.span())
+                                                .label(
+                                                        "nothing checks that a cluster keeps its quorum")
+                                                .help(
+                                                        "add `disrupts: "
+                                                                + target
+                                                                + "`, or use the `"
+                                                                + (target.equals("host")
+                                                                        ? "reboot"
+                                                                        : "systemd")
+                                                                + "` module")));
+            }
+        }
+    }
+
+    private static Optional<String> plainTarget(TemplatedValue command) {
+        String text = command.span().text();
+        // Removes the YAML syntax of a list, or the quotes of a scalar.
+        return DisruptingCommand.target(
+                text.matches("(?s)(\\[[^ ]|- ).*")
+                        ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
+                        : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"));
+    }
+
+    /**
+     * In a play with a {@code guard}, also warns about commands that only seem to interrupt
+     * something.
+     */
     void check(Task task) {
-        if (isReadOnly(task)) {
+        if (isReadOnly(task) || task.arguments().containsKey(DISRUPTS)) {
             return;
         }
         COMMAND.stream()
                 .flatMap(name -> Stream.ofNullable(task.arguments().get(name)))
+                .filter(command -> !takesDisrupts(task) || plainTarget(command).isEmpty())
                 .filter(command -> INTERRUPTS.matcher(command.span().text()).find())
                 .findFirst()
                 .ifPresent(command ->
@@ -40,13 +87,16 @@ final class UnguardedCommandCheck {
                                                 command.span())
                                         .label("this seems to interrupt something")
                                         .help(
-                                                "use `systemd` or `reboot`, which ask it, or put the same"
-                                                        + " checks into tasks right before this one")));
+                                                "add `disrupts: UNIT` or `disrupts: host`, or use `systemd` or `reboot`")));
     }
 
     private static boolean isReadOnly(Task task) {
         return Optional.ofNullable(task.arguments().get("read_only"))
                 .filter(value -> value.span().text().matches("(?i)true|yes|on"))
                 .isPresent();
+    }
+
+    private static boolean takesDisrupts(Task task) {
+        return task.module().argument(DISRUPTS).isPresent();
     }
 }

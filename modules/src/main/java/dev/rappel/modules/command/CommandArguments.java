@@ -5,6 +5,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
+import dev.rappel.modules.CommandLineSplitter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

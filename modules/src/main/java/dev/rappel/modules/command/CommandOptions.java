@@ -1,13 +1,15 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.modules.EnvironmentNames;
+import dev.rappel.modules.systemd.UnitName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -51,8 +53,14 @@ public record CommandOptions(
                         "Whether it only reads. It is then run to look, in plans too, changes nothing,"
                                 + " and a status that is not in `ok` fails the task.")
                 @DefaultValue("false")
-                boolean readOnly) {
-    private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+                boolean readOnly,
+        @Doc(
+                        "The unit that it may stop or restart, or `host`. The command is then guarded like a restart. If a command with `host`"
+                                + " reboots the host, the task waits up to `deadline` until the host is back.")
+                @ExampleValue("etcd")
+                Optional<String> disrupts) {
+    private static final String WHOLE_HOST = "host";
+
     private static final Pattern REPLACED = Pattern.compile("^~(?!/)|\\$\\{?[A-Za-z_]");
     private static final Duration LONGEST = Duration.ofHours(24);
 
@@ -79,7 +87,13 @@ public record CommandOptions(
                     "`read_only` does not go with `creates`, `removes` or `unless`: such a"
                             + " command is always run");
         }
-        checkVariables(environment.keySet());
+        if (readOnly && disrupts.isPresent()) {
+            throw new IllegalArgumentException("`read_only` and `disrupts` exclude each other");
+        }
+        if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
+            throw new IllegalArgumentException("`disrupts` takes the name of one unit, or `host`");
+        }
+        EnvironmentNames.check(environment.keySet());
         if (ok.isEmpty() || ok.stream().anyMatch(s -> s < 0 || s > 255)) {
             throw new IllegalArgumentException("`ok` lists exit statuses, numbers from 0 to 255");
         }
@@ -88,18 +102,22 @@ public record CommandOptions(
         }
     }
 
-    /** Refuses names that a shell does not take for a variable. */
-    public static void checkVariables(Set<String> names) {
-        for (String name : names) {
-            if (!VARIABLE.matcher(name).matches()) {
-                throw new IllegalArgumentException(
-                        "`" + name + "` cannot be the name of an environment variable");
-            }
-        }
-    }
-
     /** Whether a host can tell that it is not needed. */
     boolean conditional() {
         return creates.isPresent() || removes.isPresent() || unless.isPresent();
+    }
+
+    boolean disruptsHost() {
+        return disrupts.equals(Optional.of(WHOLE_HOST));
+    }
+
+    /** What the command interrupts, according to the playbook. */
+    Optional<Disruption> disruption() {
+        return disrupts.map(name ->
+                new Disruption(
+                        disruptsHost()
+                                ? new Disruption.WholeHost()
+                                : new Disruption.Unit(UnitName.withType(name)),
+                        Disruption.Extent.UNKNOWN));
     }
 }

@@ -15,6 +15,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
+import dev.rappel.modules.host.PossibleReboot;
+import dev.rappel.modules.systemd.UnitName;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -27,6 +29,9 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
     private static final Set<String> RESULT =
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int LAST = 20;
+
+    /** A shell reports a command that a signal killed as this plus the signal's number. */
+    private static final int SIGNAL_STATUS_BASE = 128;
 
     /** The effect of a command on what its {@code removes} names, which it may leave in place. */
     private record PossibleRemoval() implements Effect {}
@@ -126,13 +131,23 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
                         Act.quiet(
                                 kind(args),
                                 subject(call),
-                                "runs " + shown(call),
+                                "runs "
+                                        + shown(call)
+                                        + args.disrupts()
+                                                .map(name ->
+                                                        "\nmay interrupt "
+                                                                + (args.disruptsHost()
+                                                                        ? "the host"
+                                                                        : UnitName.withType(name)))
+                                                .orElse(""),
                                 new Step.Run(CommandScript.run(call)));
                 if (act.kind() == Act.Kind.REMOVE) {
                     act = act.having(List.of(new PossibleRemoval()));
                 }
                 yield new Change.Some<>(
-                        List.of(act), new CommandState(new Need.No("it ran"), state.ran()), RESULT);
+                        List.of(act.declaring(args.disruption().stream().toList())),
+                        new CommandState(new Need.No("it ran"), state.ran()),
+                        RESULT);
             }
         };
     }
@@ -153,7 +168,10 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         if (args.creates().isPresent()) {
             return Act.Kind.CREATE;
         }
-        return args.removes().isPresent() ? Act.Kind.REMOVE : Act.Kind.CHANGE;
+        if (args.removes().isPresent()) {
+            return Act.Kind.REMOVE;
+        }
+        return args.disrupts().isPresent() ? Act.Kind.INTERRUPT : Act.Kind.CHANGE;
     }
 
     private static String subject(ModuleCall<? extends CommandOrShellArguments> call) {
@@ -187,12 +205,50 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {
-        Ran ran = run(host, CommandScript.run(call));
+        Ran ran =
+                call.args().options().disruptsHost()
+                        ? runAndAwaitReboot(host, call)
+                        : run(host, CommandScript.run(call));
         if (!call.args().options().ok().contains(ran.status())) {
             throw CommandResultFormat.failure(
                     isSecret(call) ? "the command" : "`" + shown(call) + "`", ran);
         }
         return CommandResultFormat.write(ran);
+    }
+
+    /**
+     * Runs a command that may reboot the host. {@code systemctl reboot} returns while services
+     * still run, so without waiting the next host would be interrupted before this one has gone
+     * down.
+     */
+    private Ran runAndAwaitReboot(HostAccess host, ModuleCall<A> call)
+            throws Failure, InterruptedException {
+        CommandOptions options = call.args().options();
+        PossibleReboot reboot = PossibleReboot.on(host, options.deadline());
+        // The status of a command that the shutdown cuts off is lost; the reboot counts as its
+        // success.
+        Ran cutOff =
+                new Ran(
+                        options.ok().getFirst(),
+                        "",
+                        "",
+                        Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
+                        0);
+        Ran ran;
+        try {
+            ran = run(host, CommandScript.run(call));
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE && reboot.await()) {
+                return cutOff;
+            }
+            throw failure;
+        }
+        return reboot.await() && ran.status() > SIGNAL_STATUS_BASE ? cutOff : ran;
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return argumentNames.contains("disrupts");
     }
 
     private static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {

@@ -6,7 +6,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.command.CommandLineSplitter;
+import dev.rappel.modules.CommandLineSplitter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -155,7 +155,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
             host.pause(Duration.ofSeconds(args.preRebootDelay()));
             return ModuleCall.nothing();
         }
-        RebootWatch watch = new RebootWatch(host, look(host, false), args.timeout());
+        RebootWatch watch =
+                new RebootWatch(host, look(host, false), args.timeout(), "reboot_timeout");
         try {
             StepRunner.run(host, host.name() + " was not rebooted", act.steps());
         } catch (Failure failure) {

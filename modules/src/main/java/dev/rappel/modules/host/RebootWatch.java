@@ -21,6 +21,7 @@ final class RebootWatch {
     private final HostAccess host;
     private final BootState before;
     private final Duration given;
+    private final String timeoutArgument;
     private final long start = System.nanoTime();
 
     /**
@@ -28,8 +29,10 @@ final class RebootWatch {
      *
      * @param before the boot that is to end
      * @param given the time for everything
+     * @param timeoutArgument the task's argument that sets that time
      */
-    RebootWatch(HostAccess host, BootState before, Duration given) {
+    RebootWatch(HostAccess host, BootState before, Duration given, String timeoutArgument) {
+        this.timeoutArgument = timeoutArgument;
         this.host = host;
         this.before = before;
         this.given = given;
@@ -70,9 +73,13 @@ final class RebootWatch {
                 throw down(missing);
             }
         }
-        throw Failure.of(Failure.Kind.FAILED, host.name() + " is not back from its reboot")
+        throw timedOut(seen);
+    }
+
+    Failure timedOut(String seen) {
+        return Failure.of(Failure.Kind.FAILED, host.name() + " is not back from its reboot")
                 .why("after " + given.toSeconds() + "s: " + seen)
-                .help("look at its console; a slow host needs a longer `reboot_timeout`");
+                .help("look at its console; a slow host needs a longer `" + timeoutArgument + "`");
     }
 
     /** Waits until a user's shell command succeeds. */
@@ -102,15 +109,19 @@ final class RebootWatch {
     }
 
     private void pause(String what, String seen) throws InterruptedException {
+        report(what, seen);
+        host.pause(PAUSE);
+    }
+
+    void report(String what, String seen) {
         host.reportProgress(
                 "%s (%d/%ds): %s".formatted(what, elapsed().toSeconds(), given.toSeconds(), seen));
-        host.pause(PAUSE);
     }
 
     /**
      * A host that boots may answer in any way, but another run there does not go away by itself.
      */
-    private static String whileAway(Failure away) throws Failure {
+    static String whileAway(Failure away) throws Failure {
         if (away.kind() == Failure.Kind.LOCKED) {
             throw away;
         }

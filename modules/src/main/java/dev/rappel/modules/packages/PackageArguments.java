@@ -4,7 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.modules.CommaSeparated;
-import dev.rappel.modules.command.CommandOptions;
+import dev.rappel.modules.EnvironmentNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +90,7 @@ public record PackageArguments(
         if (state != State.PRESENT && name.stream().anyMatch(one -> one.contains("="))) {
             throw new IllegalArgumentException("a version goes with `state: present`");
         }
-        CommandOptions.checkVariables(environment.keySet());
+        EnvironmentNames.check(environment.keySet());
         if (cacheValidTime.filter(age -> age < 0).isPresent()) {
             throw new IllegalArgumentException("`cache_valid_time` is a number of seconds");
         }

@@ -3,6 +3,8 @@ package dev.rappel.modules.packages;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -17,6 +19,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +34,9 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     private static final Duration LOOK = Duration.ofMinutes(10);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final String CHANGES = "changes";
-    private static final String SCRIPT = ScriptFactory.text(PackageModule.class, "packages.sh");
+    private static final String SCRIPT =
+            ScriptFactory.text(PackageModule.class, "package-units.sh")
+                    + ScriptFactory.text(PackageModule.class, "packages.sh");
 
     public static final ModuleSpec<PackageArguments> SPEC =
             ModuleSpec.of(
@@ -42,7 +47,8 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                             The plan has every package that changes with its versions, as the tool itself \
                             simulates it. Nothing asks: configuration files that somebody has changed stay as they \
                             are. Services are restarted only by their own packages; `service` with `state: started` \
-                            restarts what still runs an old program.\
+                            restarts what still runs an old program. Upgrading or removing a package that ships an \
+                            active service is guarded like a restart or a stop of that service.\
                             """,
                             """
                             - name: The newest openssl
@@ -106,12 +112,13 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     @Override
     public PackagePlan predict(
             PackagePlan observed, ModuleCall<PackageArguments> call, List<Act> earlier) {
-        return observed.after(
-                earlier.stream()
-                        .flatMap(act -> act.effects(PlannedPackageChanges.class))
-                        .flatMap(changed -> changed.changes().stream())
-                        .toList(),
-                call.args());
+        return observed.with(observed.units().after(earlier))
+                .after(
+                        earlier.stream()
+                                .flatMap(act -> act.effects(PlannedPackageChanges.class))
+                                .flatMap(changed -> changed.changes().stream())
+                                .toList(),
+                        call.args());
     }
 
     /** Packages bring programs that do anything when they are installed. */
@@ -140,9 +147,22 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                     Set.of());
         }
         PlannedPackageChanges changed = new PlannedPackageChanges(changes);
+        List<String> lines = new ArrayList<>(changed.lines());
+        List<Effect> effects = new ArrayList<>(List.of(changed));
+        state.units()
+                .interruptedBy(changes)
+                .forEach((unit, extent) -> {
+                    effects.add(new Disruption(new Disruption.Unit(unit), extent));
+                    if (extent == Disruption.Extent.LASTING) {
+                        lines.add("stops " + unit);
+                        effects.add(new PlannedUnitState(unit, false));
+                    } else {
+                        lines.add("may restart " + unit);
+                    }
+                });
         Act act =
-                Act.quiet(changed.kind(), "packages", String.join("\n", changed.lines()), step)
-                        .having(List.of(changed));
+                Act.quiet(changed.kind(), "packages", String.join("\n", lines), step)
+                        .declaring(effects);
         return new Change.Some<>(
                 List.of(act),
                 new PackagePlan(true, List.of(), state.available(), state.configured()),
@@ -228,5 +248,10 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                                 CHANGES,
                                 new Value.Items(List.of())))
                 .fields();
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
     }
 }

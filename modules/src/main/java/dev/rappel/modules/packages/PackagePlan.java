@@ -21,17 +21,23 @@ import java.util.regex.Pattern;
  * @param available {@code name=version} of what the host's sources still have of them
  * @param configured those that are not installed, but have left their configuration
  * @param stale whether the host's sources are to be asked, and no package is named
+ * @param units the services of the packages that change
  */
 public record PackagePlan(
         boolean root,
         List<Changed> changes,
         Set<String> available,
         Set<String> configured,
-        boolean stale) {
+        boolean stale,
+        PackageUnits units) {
 
     PackagePlan(
             boolean root, List<Changed> changes, Set<String> available, Set<String> configured) {
-        this(root, changes, available, configured, false);
+        this(root, changes, available, configured, false, PackageUnits.NONE);
+    }
+
+    PackagePlan with(PackageUnits predicted) {
+        return new PackagePlan(root, changes, available, configured, stale, predicted);
     }
 
     /**
@@ -74,7 +80,7 @@ public record PackagePlan(
         Set<String> sources = new HashSet<>(available);
         earlier.forEach(
                 one -> one.after().ifPresent(version -> sources.add(one.name() + "=" + version)));
-        return new PackagePlan(root, List.copyOf(left.values()), sources, configured, stale);
+        return new PackagePlan(root, List.copyOf(left.values()), sources, configured, stale, units);
     }
 
     /** apt-get -s: {@code Inst curl [7.88.1-10] (7.88.1-10+deb12u5 Debian:12.5/stable [amd64])}. */
@@ -100,7 +106,12 @@ public record PackagePlan(
         }
         List<String> lines = reply.lines();
         return new PackagePlan(
-                lines.contains("me=0"), List.of(), Set.of(), Set.of(), lines.contains("stale"));
+                lines.contains("me=0"),
+                List.of(),
+                Set.of(),
+                Set.of(),
+                lines.contains("stale"),
+                PackageUnits.NONE);
     }
 
     static PackagePlan read(ScriptResult reply) throws Failure {
@@ -136,7 +147,8 @@ public record PackagePlan(
                 available.add(found.get("name") + "=" + found.get("edition"));
             }
         }
-        return new PackagePlan(lines.contains("me=0"), changes, available, configured);
+        return new PackagePlan(lines.contains("me=0"), changes, available, configured)
+                .with(PackageUnits.parse(rest));
     }
 
     /** The tool's own words: of apt those after {@code E:}, of dnf those after {@code Error:}. */

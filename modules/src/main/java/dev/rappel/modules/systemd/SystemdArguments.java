@@ -10,11 +10,14 @@ import java.util.Optional;
 
 /** Arguments of {@code systemd}; Ansible's names where the meaning is Ansible's. */
 public record SystemdArguments(
-        @Doc("The unit; `.service` may be left out.") @ExampleValue("app.service") String name,
+        @Doc("The unit; `.service` may be left out. Required, except with `daemon_reload` alone.")
+                @ExampleValue("app.service")
+                Optional<String> name,
         @Doc(
                         "`started`: it runs, with the program and the unit that are on disk: it is"
                                 + " restarted exactly when the running process differs. `stopped`: it"
-                                + " does not run. Left out: whether it runs is not looked at.")
+                                + " does not run. `restarted`, `reloaded`: it is restarted or reloaded once in every run,"
+                                + " or started if it is stopped. Left out: whether it runs is not looked at.")
                 @ExampleValue("started")
                 Optional<State> state,
         @Doc("Whether it starts with the host.") @ExampleValue("true") Optional<Boolean> enabled,
@@ -35,8 +38,9 @@ public record SystemdArguments(
                 @ExampleValue("[/etc/app/app.conf, /etc/app/conf.d]")
                 List<String> reads,
         @Doc(
-                        "Whether systemd reads its files again. It is done whenever systemd says that"
-                                + " it is needed; `true` says it twice.")
+                        "With `name` it has no effect: systemd reloads its files whenever the unit needs that."
+                                + " Without `name`, `true` runs `systemctl daemon-reload`, which counts as a change"
+                                + " if unit files changed since the last one.")
                 @DefaultValue("true")
                 boolean daemonReload,
         @Doc(
@@ -46,8 +50,18 @@ public record SystemdArguments(
                 Optional<Duration> deadline) {
 
     public SystemdArguments {
-        if (!name.matches("[A-Za-z0-9:_.@\\\\-]{1,255}")) {
-            throw new IllegalArgumentException("`" + name + "` is not a unit's name");
+        if (name.isPresent() && !UnitName.isValid(name.get())) {
+            throw new IllegalArgumentException("`" + name.get() + "` is not a unit's name");
+        }
+        boolean needsUnit =
+                state.isPresent()
+                        || enabled.isPresent()
+                        || masked.isPresent()
+                        || !dropIns.isEmpty()
+                        || !reads.isEmpty();
+        if (name.isEmpty() && needsUnit) {
+            throw new IllegalArgumentException(
+                    "`name` is required, except with `daemon_reload` alone");
         }
         for (String file : dropIns.keySet()) {
             if (!file.matches("[A-Za-z0-9_@:-][A-Za-z0-9_.@:-]*\\.conf")) {
@@ -67,9 +81,20 @@ public record SystemdArguments(
         }
     }
 
+    /** Whether the unit must be running after the task. */
+    boolean wantsRunning() {
+        return state.filter(wanted -> wanted != State.STOPPED).isPresent();
+    }
+
+    boolean wants(State wanted) {
+        return state.equals(Optional.of(wanted));
+    }
+
     /** The wanted state of the unit. */
     public enum State {
         STARTED,
-        STOPPED
+        STOPPED,
+        RESTARTED,
+        RELOADED
     }
 }

@@ -50,6 +50,9 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
 
     @Override
     public ObservationMethod<UnitState> observe(ModuleCall<SystemdArguments> call) {
+        if (call.args().name().isEmpty()) {
+            return DaemonReload.observe();
+        }
         List<Value> parameters = new ArrayList<>();
         parameters.add(new Value.Text(unit(call)));
         call.args().dropIns().keySet().stream()
@@ -72,12 +75,16 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     @Override
     public UnitState predict(
             UnitState observed, ModuleCall<SystemdArguments> call, List<Act> earlier) {
+        if (call.args().name().isEmpty()) {
+            return DaemonReload.predict(observed, earlier);
+        }
         UnitState state = observed;
         for (Act act : earlier) {
             if (act.kind() == Act.Kind.CHECK) {
                 continue;
             }
             String path = state.named(act);
+            Optional<Boolean> running = PlannedUnitState.runsAfter(List.of(act), state.id());
             String names = state.unit() + " " + state.get("Names");
             if (UnitFileMatcher.isFile(path, names)) {
                 if (act.kind() == Act.Kind.CREATE && !state.known()) {
@@ -86,20 +93,24 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                                     .with("ActiveState", "inactive")
                                     .with("UnitFileState", "disabled");
                 }
-                state = state.with("NeedDaemonReload", "yes").differs(true);
+                state = withChangedUnitFile(state);
                 if (act.kind() == Act.Kind.REMOVE) {
                     state = state.with("FragmentPath", "");
                 }
             } else if (UnitFileMatcher.isDropIn(path, names)
                     || path.equals(state.get("SourcePath"))) {
-                state = state.with("NeedDaemonReload", "yes").differs(true);
+                state = withChangedUnitFile(state);
             } else if (Stream.concat(state.files().stream(), call.args().reads().stream())
                             .anyMatch(file -> file.equals(path) || isElsewhere(file, act))
                     || call.args().reads().stream().anyMatch(files -> isAmong(files, path))) {
                 state = state.differs(true);
+            } else if (running.isPresent()) {
+                state =
+                        UnitChangePlanner.after(
+                                state, running.get() ? UnitAction.START : UnitAction.STOP);
             } else if (path.equals(state.unit())) {
                 state = UnitChangePlanner.after(state, act);
-            } else if (UnitAction.of(act).equals(Optional.of(UnitAction.STOP))) {
+            } else if (PlannedUnitState.runsAfter(List.of(act), path).equals(Optional.of(false))) {
                 state = state.without(path);
             } else if (!state.unread()
                     && (UnitFileMatcher.isFile(path, state.get("Triggers"))
@@ -108,6 +119,12 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
             }
         }
         return state;
+    }
+
+    private static UnitState withChangedUnitFile(UnitState state) {
+        return state.with("NeedDaemonReload", "yes")
+                .with(UnitReload.CAN_RELOAD, "unknown")
+                .differs(true);
     }
 
     /**
@@ -139,7 +156,9 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
 
     @Override
     public Change<UnitState> diff(UnitState state, ModuleCall<SystemdArguments> call) {
-        return UnitChangePlanner.of(state, call);
+        return call.args().name().isEmpty()
+                ? DaemonReload.diff(state, call)
+                : UnitChangePlanner.of(state, call);
     }
 
     @Override
@@ -147,7 +166,12 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
             throws Failure, InterruptedException {
         long start = System.nanoTime();
         StepRunner.run(
-                host, unit(call) + ": " + act.description() + " did not succeed", act.steps());
+                host,
+                call.args().name().map(UnitName::withType).orElse(act.subject())
+                        + ": "
+                        + act.description()
+                        + " did not succeed",
+                act.steps());
         Optional<UnitAction> verb = UnitAction.of(act);
         if (verb.isEmpty()) {
             return ModuleCall.nothing();
@@ -161,6 +185,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 UnitWatch.until(host, call.args(), "active", start);
                 yield new ResultBuilder().put("restarted", true).fields();
             }
+            case RELOAD -> new ResultBuilder().put(UnitReload.RELOADED, true).fields();
             case STOP -> {
                 UnitWatch.until(host, call.args(), "inactive", start);
                 yield new ResultBuilder().put(UnitChangePlanner.STOPPED, true).fields();
@@ -172,7 +197,9 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     @Override
     public Undo undo(
             UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
-        return UnitRollback.of(before, call, change);
+        return call.args().name().isEmpty()
+                ? DaemonReload.UNDO
+                : UnitRollback.of(before, call, change);
     }
 
     @Override
@@ -221,7 +248,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     private static boolean isStarted(ModuleCall<SystemdArguments> call) {
-        return call.args().state().equals(Optional.of(SystemdArguments.State.STARTED));
+        return call.args().wantsRunning();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Optional;
 enum UnitAction implements Effect {
     START("start"),
     RESTART("restart"),
+    RELOAD("reload"),
     STOP("stop"),
     ENABLE("enable"),
     DISABLE("disable"),
@@ -33,7 +34,7 @@ enum UnitAction implements Effect {
 
     /** Whether it is about what runs, not about the unit's files. */
     boolean isAboutProcess() {
-        return this == START || this == RESTART || this == STOP;
+        return this == START || this == RESTART || this == RELOAD || this == STOP;
     }
 
     /** Whether it makes and removes links to the unit's file. */

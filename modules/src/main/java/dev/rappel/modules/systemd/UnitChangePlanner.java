@@ -37,16 +37,13 @@ final class UnitChangePlanner {
 
     /** The full name of the unit. */
     static String unit(SystemdArguments args) {
-        return args.name()
-                        .matches(
-                                ".*\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)")
-                ? args.name()
-                : args.name() + ".service";
+        return UnitName.withType(args.name().orElseThrow());
     }
 
     static Change<UnitState> of(UnitState state, ModuleCall<SystemdArguments> call) {
         SystemdArguments args = call.args();
-        boolean starts = args.state().equals(Optional.of(SystemdArguments.State.STARTED));
+        boolean starts = args.wantsRunning();
+        boolean forcesRestart = args.wants(SystemdArguments.State.RESTARTED) && !hasStarted(call);
         boolean unmasks = args.masked().equals(Optional.of(false));
         if (state.get("LoadState").equals("masked") && starts && !unmasks) {
             return new Change.Blocked<>(
@@ -73,7 +70,7 @@ final class UnitChangePlanner {
                     "put the unit in place in an earlier task, or correct its name",
                     Change.Lifted.BY_ACTS);
         }
-        if (starts && state.loops().isPresent() && !state.differs()) {
+        if (starts && !forcesRestart && state.loops().isPresent() && !state.differs()) {
             String ended = state.get("ended");
             return new Change.Blocked<>(
                     "%s does not stay up: systemd has started it again %s times so far%s"
@@ -121,8 +118,9 @@ final class UnitChangePlanner {
                 dropIns = true;
             }
         }
-        boolean restart =
-                starts && (state.active() || state.starting()) && (state.differs() || dropIns);
+        boolean outdated =
+                args.wants(SystemdArguments.State.STARTED) && (state.differs() || dropIns);
+        boolean restart = (state.active() || state.starting()) && (forcesRestart || outdated);
         if (restart && !state.get(SERVED).isEmpty()) {
             return new Change.Blocked<>(
                     "systemd restarts no socket whose service runs, as "
@@ -134,7 +132,13 @@ final class UnitChangePlanner {
                     Change.Lifted.BY_ACTS);
         }
         boolean start = starts && !state.active() && !restart && !ran(state, call);
-        if (start && !state.alive() && hasStarted(call)) {
+        // A resumed run remembers a forced restart, yet an earlier task may have stopped the unit
+        // again.
+        boolean crashed =
+                args.wants(SystemdArguments.State.STARTED)
+                        ? !state.alive()
+                        : state.get("ActiveState").equals("failed");
+        if (start && crashed && hasStarted(call)) {
             return new Change.Blocked<>(
                     state.unit()
                             + " has ended since it was started"
@@ -144,8 +148,7 @@ final class UnitChangePlanner {
                     "journalctl -u " + state.unit() + " tells why",
                     Change.Lifted.BY_ACTS);
         }
-        boolean stops =
-                args.state().equals(Optional.of(SystemdArguments.State.STOPPED)) && state.alive();
+        boolean stops = args.wants(SystemdArguments.State.STOPPED) && state.alive();
         if (stops
                 && state.onDemand()
                 && call.done().filter(UnitChangePlanner::stopped).isPresent()) {
@@ -155,8 +158,20 @@ final class UnitChangePlanner {
                     "stop " + by + " in a task before this one",
                     Change.Lifted.BY_ACTS);
         }
-        boolean reload = dropIns || state.unread();
-        if (reload && !restart && !start) {
+        boolean daemonReload = dropIns || state.unread();
+        boolean reload =
+                args.wants(SystemdArguments.State.RELOADED)
+                        && state.active()
+                        && !hasStarted(call)
+                        && !UnitReload.isDone(call);
+        // Files that systemd has not loaded yet may add ExecReload.
+        if (reload && !daemonReload && state.get(UnitReload.CAN_RELOAD).equals("no")) {
+            return new Change.Blocked<>(
+                    state.unit() + " cannot be reloaded: it has no ExecReload",
+                    "use `state: restarted`, or add ExecReload to the unit",
+                    Change.Lifted.BY_PROGRAMS);
+        }
+        if (daemonReload && !restart && !start) {
             acts.add(act(Act.Kind.CHANGE, state, UnitAction.DAEMON_RELOAD, UnitScripts.RELOAD));
         }
         if (args.enabled().isPresent()) {
@@ -172,7 +187,11 @@ final class UnitChangePlanner {
             acts.add(
                     act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ASK)
                             .declaring(
-                                    List.of(new ServiceStart(new Disruption.Unit(state.unit())))));
+                                    List.of(
+                                            new ServiceStart(new Disruption.Unit(state.unit())),
+                                            new PlannedUnitState(state.id(), true))));
+        } else if (reload) {
+            acts.add(UnitReload.act(state, args));
         } else if (stops) {
             acts.add(disrupting(state, UnitAction.STOP, Disruption.Extent.LASTING));
         }
@@ -222,7 +241,7 @@ final class UnitChangePlanner {
         return UnitAction.of(act).map(verb -> after(state, verb)).orElse(state);
     }
 
-    private static UnitState after(UnitState state, UnitAction verb) {
+    static UnitState after(UnitState state, UnitAction verb) {
         return switch (verb) {
             case START ->
                     state.with("ActiveState", "active")
@@ -239,6 +258,7 @@ final class UnitChangePlanner {
                         now.dropIns(),
                         true);
             }
+            case RELOAD -> state;
             case STOP ->
                     state.with("ActiveState", "inactive")
                             .with("SubState", "dead")
@@ -298,7 +318,11 @@ final class UnitChangePlanner {
                                         UnitScripts.ASK,
                                         new Value.Text(state.unit()),
                                         new Value.Text(verb.word()))))
-                .having(List.of(verb, new Disruption(new Disruption.Unit(state.unit()), extent)));
+                .having(
+                        List.of(
+                                verb,
+                                new Disruption(new Disruption.Unit(state.unit()), extent),
+                                new PlannedUnitState(state.id(), verb != UnitAction.STOP)));
     }
 
     static Step run(String script, Value... parameters) {

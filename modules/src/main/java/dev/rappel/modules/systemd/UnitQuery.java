@@ -71,7 +71,7 @@ final class UnitQuery {
               all=$(systemctl show -p Id,Names,LoadState,ActiveState,SubState,UnitFileState,MainPID \\
                 -p NeedDaemonReload,FragmentPath,SourcePath,Result,InvocationID,Type,RemainAfterExit \\
                 -p ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic,InactiveExitTimestampMonotonic \\
-                -p Triggers,TriggeredBy,NRestarts,Job \\
+                -p Triggers,TriggeredBy,NRestarts,Job,CanReload \\
                 -p ExecMainCode,ExecMainStatus \\
                 -p TimeoutStopUSec,TimeoutStartUSec,TimeoutUSec \\
                 -p WantedBy,RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo \\

@@ -49,6 +49,11 @@ final class UnitRollback {
                                         written));
             }
         }
+        if (change.acts().stream()
+                .flatMap(act -> act.effects(UnitAction.class))
+                .anyMatch(UnitAction.RELOAD::equals)) {
+            return new Undo.Steps(steps, List.of(UnitReload.undo(before, call.args())), tidy);
+        }
         boolean runs =
                 !before.working()
                         && change.acts().stream().anyMatch(UnitChangePlanner::isAboutWhatRuns);

@@ -85,6 +85,11 @@ final class UnitScripts {
                     how=$2
                     case $how/$sub in start/auto-restart*) how=restart ;; esac
                     systemctl --no-block "$how" -- "$u" || { rc=$?; complaint >&2; exit $rc; }
+                    # Dependents that another module stopped with the unit, and recorded for its next start.
+                    stopped=/run/rappel/requires/$u
+                    if [ "$2" = start ] && [ -s "$stopped" ]; then
+                      xargs systemctl --no-block start -- < "$stopped" && rm -f "$stopped"
+                    fi
                     """;
 
     /**

@@ -40,6 +40,11 @@ public record UnitState(
         return properties.getOrDefault(property, "");
     }
 
+    /** The unit's primary name; {@link #unit} may be an alias. */
+    String id() {
+        return get("Id").isEmpty() ? unit : get("Id");
+    }
+
     /**
      * The unit's own name for the file that an act is about, whichever way links lead to it; the
      * act's name where it is none of the unit's.

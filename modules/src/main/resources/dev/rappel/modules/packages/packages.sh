@@ -237,6 +237,7 @@ look/*)
   compare "$@"
   printf 'tool=%s\nme=%s\n' "$tool" "$(id -u)"
   case $tool in apt) look_apt ;; zypper) look_zypper ;; *) look_dnf ;; esac
+  case $tool in apt) package_units $tool $old ;; *) package_units $tool $all ;; esac
   exit 0
   ;;
 change/apt)

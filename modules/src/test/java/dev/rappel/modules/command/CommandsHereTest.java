@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
@@ -196,5 +197,27 @@ class CommandsHereTest {
         assertThat(Rounds.diff(host, command, words).toString()).doesNotContain("hunter44");
         assertThatThrownBy(() -> Rounds.run(host, command, words))
                 .hasMessage("the command ended with status 1");
+    }
+
+    @Test
+    void a_command_declares_what_it_disrupts() throws Exception {
+        assertThat(disruptions("{cmd: 'true'}")).isEmpty();
+        assertThat(disruptions("{cmd: 'true', disrupts: etcd}"))
+                .containsExactly(
+                        new Disruption(
+                                new Disruption.Unit("etcd.service"), Disruption.Extent.UNKNOWN));
+        assertThat(disruptions("{cmd: 'true', disrupts: host, creates: HERE/x}"))
+                .containsExactly(
+                        new Disruption(new Disruption.WholeHost(), Disruption.Extent.UNKNOWN));
+        assertThatThrownBy(() -> call("{cmd: 'true', disrupts: etcd, read_only: true}"))
+                .hasStackTraceContaining("exclude each other");
+        assertThatThrownBy(() -> call("{cmd: 'true', disrupts: 'a b'}"))
+                .hasStackTraceContaining("one unit");
+    }
+
+    private List<Disruption> disruptions(String yaml) throws Exception {
+        Change.Some<CommandState> change =
+                (Change.Some<CommandState>) Rounds.diff(host, command, call(yaml));
+        return change.acts().getFirst().effects(Disruption.class).toList();
     }
 }

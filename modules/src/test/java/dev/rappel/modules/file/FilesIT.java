@@ -468,7 +468,8 @@ class FilesIT {
                                         Map.of("WHO", "it's\nme"),
                                         List.of(0),
                                         Duration.ofMinutes(1),
-                                        false)));
+                                        false,
+                                        Optional.empty())));
         var round = Rounds.run(root, command, call);
         assertThat(round.result().fields())
                 .containsEntry("stdout", new Value.Text("root\nin\nit's\nme"))

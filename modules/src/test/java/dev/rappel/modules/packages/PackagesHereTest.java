@@ -3,7 +3,9 @@ package dev.rappel.modules.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -163,5 +166,57 @@ class PackagesHereTest {
     void an_empty_list_asks_for_nothing() throws Exception {
         assertThat(Rounds.diff(host, packages, call("{name: [], state: latest}")))
                 .isInstanceOf(Change.None.class);
+    }
+
+    private static final String SHIPPED_FILES =
+            "printf '%s\\n' /usr/bin/tool /lib/systemd/system/tool@.service /lib/systemd/system/idle.service /etc/init.d/legacy";
+
+    private Act plannedWithActiveUnits(String yaml) throws Exception {
+        tool(
+                "systemctl",
+                "printf '%s loaded active running x\\n' tool@1.service legacy.service other.service");
+        return ((Change.Some<PackagePlan>) Rounds.diff(host, packages, call(yaml)))
+                .acts()
+                .getFirst();
+    }
+
+    private static List<Disruption> ofShippedUnits(Disruption.Extent extent) {
+        return Stream.of("legacy.service", "tool@1.service")
+                .map(unit -> new Disruption(new Disruption.Unit(unit), extent))
+                .toList();
+    }
+
+    @Test
+    void an_upgrade_or_removal_by_apt_declares_the_active_units_of_the_package() throws Exception {
+        tool(
+                "dpkg-query",
+                "if [ \"$1\" = -L ]; then " + SHIPPED_FILES + "; else echo installed 1.0; fi");
+        tool("apt-get", "echo 'Inst tool [1.0] (2.0 lab [all])'");
+        Act upgrade = plannedWithActiveUnits("{name: ['*'], state: latest}");
+        assertThat(upgrade.effects(Disruption.class))
+                .isEqualTo(ofShippedUnits(Disruption.Extent.UNKNOWN));
+        assertThat(upgrade.description()).contains("may restart tool@1.service");
+
+        tool("apt-get", "echo 'Remv tool [1.0]'");
+        assertThat(
+                        plannedWithActiveUnits("{name: [tool], state: absent}")
+                                .effects(Disruption.class))
+                .isEqualTo(ofShippedUnits(Disruption.Extent.LASTING));
+    }
+
+    @Test
+    void an_upgrade_by_dnf_declares_the_active_units_of_the_package() throws Exception {
+        Files.delete(folder.resolve("dpkg/status"));
+        tool(
+                "rpm",
+                "if [ \"$1\" = -ql ]; then " + SHIPPED_FILES + "; else echo rpm tool 1.0-1; fi");
+        tool("dnf", "printf 'Upgrading:\\n tool noarch 2.0-1 lab 1 k\\n'");
+        assertThat(plannedWithActiveUnits("{name: ['*'], state: latest}").effects(Disruption.class))
+                .isEqualTo(ofShippedUnits(Disruption.Extent.UNKNOWN));
+    }
+
+    @Test
+    void a_new_package_disrupts_nothing() throws Exception {
+        assertThat(plannedWithActiveUnits("{name: [tool]}").disrupts()).isFalse();
     }
 }

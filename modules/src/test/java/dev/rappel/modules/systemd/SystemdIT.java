@@ -1,6 +1,7 @@
 package dev.rappel.modules.systemd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rappel.engine.module.Act;
@@ -24,6 +25,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.modules.Arguments;
 import dev.rappel.modules.Rounds;
 import dev.rappel.modules.file.CopyArguments;
 import dev.rappel.modules.file.CopyModule;
@@ -137,7 +139,7 @@ class SystemdIT {
             Map<String, String> dropIns,
             List<String> reads) {
         return new SystemdArguments(
-                name,
+                Optional.of(name),
                 Optional.of(state),
                 Optional.empty(),
                 Optional.empty(),
@@ -150,7 +152,7 @@ class SystemdIT {
     private static SystemdArguments file(
             String name, Optional<Boolean> enabled, Optional<Boolean> masked) {
         return new SystemdArguments(
-                name,
+                Optional.of(name),
                 Optional.empty(),
                 enabled,
                 masked,
@@ -193,7 +195,7 @@ class SystemdIT {
         install("once", PROGRAM, "Environment=WORD=hello");
         var both =
                 new SystemdArguments(
-                        "once",
+                        Optional.of("once"),
                         Optional.of(SystemdArguments.State.STARTED),
                         Optional.of(true),
                         Optional.empty(),
@@ -789,7 +791,7 @@ class SystemdIT {
         install("slow", PROGRAM, "TimeoutStopSec=60\nTimeoutStartSec=60");
         var args =
                 new SystemdArguments(
-                        "slow",
+                        Optional.of("slow"),
                         Optional.of(SystemdArguments.State.STARTED),
                         Optional.empty(),
                         Optional.empty(),
@@ -802,5 +804,73 @@ class SystemdIT {
         out("systemctl daemon-reload");
         assertThat(run(args)).containsExactly("INTERRUPT restart");
         settled(args);
+    }
+
+    private static SystemdArguments inState(String name, SystemdArguments.State state) {
+        return args(name, state, Map.of(), List.of());
+    }
+
+    @Test
+    void restarted_starts_a_stopped_unit_and_restarts_a_running_one() throws Exception {
+        install("forced", PROGRAM, "");
+        SystemdArguments restarted = inState("forced", SystemdArguments.State.RESTARTED);
+        assertThat(run(restarted)).containsExactly("CHANGE start");
+        String pid = out("systemctl show --value -p MainPID forced");
+
+        assertThat(run(restarted)).containsExactly("INTERRUPT restart");
+
+        assertThat(out("systemctl show --value -p MainPID forced")).isNotIn(pid, "0");
+        settled(started("forced"));
+        assertThat(
+                        Rounds.diff(
+                                root,
+                                module,
+                                ModuleCall.of(inState("forced", SystemdArguments.State.RELOADED))))
+                .isInstanceOf(Change.Blocked.class);
+    }
+
+    @Test
+    void reloaded_keeps_the_process_and_its_rollback_reloads_again() throws Exception {
+        install("reloads", PROGRAM, "ExecReload=/bin/sh -c 'echo reload >> /run/reloads.log'");
+        SystemdArguments reloaded = inState("reloads", SystemdArguments.State.RELOADED);
+        assertThat(run(reloaded)).containsExactly("CHANGE start");
+        String pid = out("systemctl show --value -p MainPID reloads");
+
+        var round = Rounds.run(root, module, ModuleCall.of(reloaded));
+        assertThat(out("cat /run/reloads.log")).isEqualTo("reload");
+        Rounds.undo(root, round.undo());
+
+        assertThat(out("cat /run/reloads.log")).isEqualTo("reload\nreload");
+        assertThat(out("systemctl show --value -p MainPID reloads")).isEqualTo(pid);
+    }
+
+    @Test
+    void a_reload_that_kills_the_process_fails_and_its_rollback_starts_the_unit() throws Exception {
+        install("hangup", PROGRAM, "ExecReload=/bin/sh -c 'kill -HUP $MAINPID'");
+        run(started("hangup"));
+        var call = ModuleCall.of(inState("hangup", SystemdArguments.State.RELOADED));
+        UnitState before = Rounds.observe(root, module, call);
+        Change.Some<UnitState> change = (Change.Some<UnitState>) module.diff(before, call);
+
+        assertThatThrownBy(() -> module.act(root, call, change.acts().getLast()))
+                .isInstanceOf(Failure.class);
+        assertThat(out("systemctl is-active hangup")).isEqualTo("inactive");
+        Rounds.undo(root, module.undo(before, call, change));
+
+        assertThat(out("systemctl is-active hangup")).isEqualTo("active");
+    }
+
+    @Test
+    void a_bare_daemon_reload_is_a_change_only_after_a_unit_file_changed() throws Exception {
+        install("bare", PROGRAM, "");
+        run(started("bare"));
+        install("bare", PROGRAM, "LimitNOFILE=4321");
+        SystemdArguments bare =
+                Arguments.call(SystemdArguments.class, "{daemon_reload: true}").args();
+
+        assertThat(run(bare)).containsExactly("CHANGE daemon-reload");
+
+        assertThat(out("systemctl show --value -p LimitNOFILE bare")).isEqualTo("4321");
+        assertThat(run(bare)).containsExactly("CHECK daemon-reload");
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.systemd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -11,6 +12,7 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Arguments;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.PlannedLink;
 import java.time.Duration;
@@ -35,7 +37,7 @@ final class UnitActsTest {
             SystemdArguments.State state, Optional<Boolean> enabled, Optional<Boolean> masked) {
         return ModuleCall.of(
                 new SystemdArguments(
-                        "app",
+                        Optional.of("app"),
                         Optional.of(state),
                         enabled,
                         masked,
@@ -197,5 +199,55 @@ final class UnitActsTest {
                                         .isEqualTo(
                                                 "app.service has ended since it was started: signal 9"
                                                         + " ended its main process"));
+    }
+
+    private static ModuleCall<SystemdArguments> call(String yaml) {
+        return Arguments.call(SystemdArguments.class, yaml);
+    }
+
+    @Test
+    void a_forced_restart_happens_once_and_starts_a_stopped_unit() {
+        ModuleCall<SystemdArguments> restarted = call("{name: app, state: restarted}");
+        ModuleCall<SystemdArguments> done =
+                restarted.done(new ResultBuilder().put("restarted", true).fields());
+        UnitState active = unit("active", "enabled", false);
+        UnitState inactive = unit("inactive", "enabled", false);
+
+        assertThat(words(change(active, restarted))).containsExactly("restart");
+        assertThat(module.diff(active, done)).isInstanceOf(Change.None.class);
+        assertThat(words(change(inactive, restarted))).containsExactly("start");
+        assertThat(words(change(inactive, done))).containsExactly("start");
+    }
+
+    @Test
+    void a_reload_is_blocked_without_exec_reload_unless_an_earlier_task_changes_the_unit() {
+        ModuleCall<SystemdArguments> reloaded = call("{name: app, state: reloaded}");
+        UnitState cannot = unit("active", "enabled", false).with("CanReload", "no");
+        Act dropIn =
+                Act.quiet(Act.Kind.CREATE, "/etc/systemd/system/app.service.d/reload.conf", "new");
+
+        assertThat(module.diff(cannot, reloaded)).isInstanceOf(Change.Blocked.class);
+        Change.Some<UnitState> change =
+                change(module.predict(cannot, reloaded, List.of(dropIn)), reloaded);
+        assertThat(words(change)).containsExactly("daemon-reload", "reload");
+        assertThat(change.acts().getLast().effects(Disruption.class)).hasSize(1);
+    }
+
+    @Test
+    void a_stop_by_another_module_is_predicted_under_any_name_of_the_unit() {
+        UnitState alias = unit("active", "enabled", false).with("Id", "real.service");
+        Act stop =
+                Act.quiet(Act.Kind.INTERRUPT, "real.service", "")
+                        .declaring(List.of(new PlannedUnitState("real.service", false)));
+
+        assertThat(words(change(module.predict(alias, RUNS, List.of(stop)), RUNS)))
+                .containsExactly("start");
+    }
+
+    @Test
+    void only_daemon_reload_goes_without_a_name() {
+        assertThat(call("{daemon_reload: true}").args().name()).isEmpty();
+        assertThatThrownBy(() -> call("{state: started}"))
+                .hasStackTraceContaining("`name` is required");
     }
 }

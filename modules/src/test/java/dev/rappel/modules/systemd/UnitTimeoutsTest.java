@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class UnitTimeoutsTest {
     private static SystemdArguments within(Optional<Duration> deadline) {
         return new SystemdArguments(
-                "app",
+                Optional.of("app"),
                 Optional.of(SystemdArguments.State.STARTED),
                 Optional.empty(),
                 Optional.empty(),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class UnitWatchTest {
     private static final SystemdArguments APP =
             new SystemdArguments(
-                    "app",
+                    Optional.of("app"),
                     Optional.of(SystemdArguments.State.STARTED),
                     Optional.empty(),
                     Optional.empty(),

@@ -86,7 +86,7 @@ class UnitsHereTest {
             Map<String, String> dropIns) {
         return ModuleCall.of(
                 new SystemdArguments(
-                        "app.service",
+                        Optional.of("app.service"),
                         state,
                         enabled,
                         Optional.empty(),
@@ -461,7 +461,7 @@ class UnitsHereTest {
     private static ModuleCall<SystemdArguments> reading(Path file) {
         return ModuleCall.of(
                 new SystemdArguments(
-                        "app",
+                        Optional.of("app"),
                         Optional.of(SystemdArguments.State.STARTED),
                         Optional.empty(),
                         Optional.empty(),

@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.systemd.PlannedUnitState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.schmizz.sshj.common.Message;
 
 /** Translates a member's configuration for a neighbouring minor version. */
 public final class ConfigTranslationModule
@@ -48,6 +50,17 @@ public final class ConfigTranslationModule
         String unit = call.args().unit();
         return new ObservationMethod.Scripted<>(
                 discovery.ask(unit), reply -> discovery.answer(unit, reply));
+    }
+
+    /** The options of a running member are partly read from its process. */
+    @Override
+    public DiscoveredMember predict(
+            DiscoveredMember observed,
+            ModuleCall<ConfigTranslationArguments> call,
+            List<Act> earlier) {
+        return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true)
+                ? observed
+                : observed.stopped();
     }
 
     @Override

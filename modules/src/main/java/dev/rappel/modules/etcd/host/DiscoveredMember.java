@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.config.UnappliedConfigCheck;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -464,6 +465,31 @@ public record DiscoveredMember(
         return process.isPresent()
                 && (property("NeedDaemonReload").equals("yes")
                         || texts.stream().anyMatch(t -> t.changed() > process.get().started()));
+    }
+
+    /** Returns this member as it will be once it is stopped. */
+    DiscoveredMember stopped() {
+        Map<String, String> inactive = new HashMap<>(properties);
+        inactive.putAll(Map.of("ActiveState", "inactive", "SubState", "dead", "MainPID", "0"));
+        return new DiscoveredMember(
+                unit,
+                inactive,
+                texts,
+                Optional.empty(),
+                programs,
+                data,
+                room,
+                fixed,
+                barred,
+                home,
+                staged,
+                arch,
+                node,
+                machine,
+                clock,
+                isRoot,
+                others,
+                past);
     }
 
     /** The same with other files: as it will be. */

@@ -38,6 +38,8 @@ public final class MemberModules {
                 new ModuleRegistration(
                         MemberModuleSpecs.START, () -> new MemberRestartModule(known().digests())),
                 new ModuleRegistration(
+                        MemberStopModule.SPEC, () -> new MemberStopModule(known().digests())),
+                new ModuleRegistration(
                         OptionsModule.SPEC, () -> new OptionsModule(known().digests())),
                 new ModuleRegistration(
                         CleanUpModule.SPEC, () -> new CleanUpModule(known().digests())),

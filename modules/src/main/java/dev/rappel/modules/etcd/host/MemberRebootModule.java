@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.host.BootState;
 import dev.rappel.modules.host.RebootArguments;
 import dev.rappel.modules.host.RebootModule;
+import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +162,13 @@ public final class MemberRebootModule
             case Change.Some<RestartNeed> starts -> {
                 PlannedMemberStart effect = PlannedMemberStart.of(starts.acts().getFirst());
                 yield new Change.Some<>(
-                        some.acts().stream().map(act -> act.declaring(List.of(effect))).toList(),
+                        some.acts().stream()
+                                .map(act ->
+                                        act.declaring(
+                                                List.of(
+                                                        effect,
+                                                        new PlannedUnitState(member.unit(), true))))
+                                .toList(),
                         new State(some.promised(), starts.promised(), state.loss()),
                         some.unknown());
             }

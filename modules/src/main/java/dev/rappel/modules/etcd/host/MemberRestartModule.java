@@ -28,6 +28,7 @@ import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,6 +102,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         DiscoveredMember member = observed.member();
         String dropIns = "/etc/systemd/system/" + member.unit() + ".d/";
         boolean restarted = false;
+        boolean stopped = false;
         boolean program = false;
         boolean config = false;
         for (Act act : earlier) {
@@ -108,7 +110,9 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             if (act.kind() == Act.Kind.CHECK) {
                 continue;
             }
-            if (act.effects(PlannedMemberStart.class).findAny().isPresent()) {
+            Optional<Boolean> planned = PlannedUnitState.runsAfter(List.of(act), member.unit());
+            stopped = planned.map(running -> !running).orElse(stopped);
+            if (planned.orElse(false)) {
                 restarted = true;
                 program = false;
                 config = false;
@@ -124,11 +128,16 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 config
                         ? Optional.empty()
                         : program ? RestartHindrances.ofConfig(member) : observed.hindrance();
+        if (stopped) {
+            return new RestartNeed(member.stopped(), false, false, hindrance);
+        }
+        boolean runs = restarted || member.process().isPresent();
         return new RestartNeed(
                 member,
-                (observed.oldProgram() && !restarted) || (program && member.process().isPresent()),
-                (observed.oldConfig() && !restarted) || (config && member.process().isPresent()),
-                hindrance);
+                (observed.oldProgram() && !restarted) || (program && runs),
+                (observed.oldConfig() && !restarted) || (config && runs),
+                hindrance,
+                restarted);
     }
 
     @Override
@@ -145,7 +154,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         if (state.hindrance().isPresent()) {
             return state.hindrance().get().blocked();
         }
-        boolean runs = member.process().isPresent();
+        boolean runs = state.started() || member.process().isPresent();
         if (!runs && member.property("ActiveState").equals("active")) {
             OtherEtcdInstances other = member.elsewhere();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
@@ -164,13 +173,15 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                         member.supervisor()
                                                 .start(
                                                         member,
-                                                        MemberTimeouts.of(member, call.args()))))
+                                                        MemberTimeouts.of(
+                                                                member, call.args().deadline()))))
                         .having(
                                 List.of(
                                         new PlannedMemberStart(
                                                 member.supervisor(),
                                                 member.installed(),
-                                                MemberTimeouts.of(member, call.args()).start(),
+                                                MemberTimeouts.of(member, call.args().deadline())
+                                                        .start(),
                                                 member.process()
                                                         .flatMap(
                                                                 DiscoveredMember.RunningMember
@@ -181,14 +192,15 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                         runs
                                                 ? new Disruption(
                                                         target, Disruption.Extent.TEMPORARY)
-                                                : new ServiceStart(target)));
+                                                : new ServiceStart(target),
+                                        new PlannedUnitState(member.unit(), true)));
         return new Change.Some<>(
                 List.of(act),
                 new RestartNeed(member, false, false, Optional.empty()),
                 Set.of("pid", "version", "fresh"));
     }
 
-    private static String dependents(DiscoveredMember member) {
+    static String dependents(DiscoveredMember member) {
         return DependentUnits.words(member.property(DiscoveredMember.DEPENDENTS).lines().toList());
     }
 
@@ -199,7 +211,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         if (state.oldConfig()) {
             return "new configuration";
         }
-        return state.member().isWell() ? "asked for" : "it does not serve";
+        return state.isUp() ? "asked for" : "it does not serve";
     }
 
     @Override
@@ -346,7 +358,9 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             Change.Some<RestartNeed> change) {
         return before.member()
                 .supervisor()
-                .undoStart(before.member(), MemberTimeouts.of(before.member(), call.args()));
+                .undoStart(
+                        before.member(),
+                        MemberTimeouts.of(before.member(), call.args().deadline()));
     }
 
     /** The reason from the member's own journal, where it cannot run as before either. */
@@ -386,7 +400,9 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     @Override
     public Duration settlingTime(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         DiscoveredMember member = state.member();
-        return member.isComing() ? MemberTimeouts.of(member, call.args()).start() : Duration.ZERO;
+        return member.isComing()
+                ? MemberTimeouts.of(member, call.args().deadline()).start()
+                : Duration.ZERO;
     }
 
     /** The member's process, by which a later one is told from it. */
@@ -430,15 +446,9 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     @Override
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
-        PlannedMemberStart start = PlannedMemberStart.of(act);
-        Optional<GuardVerdict> refusal = RollbackCompatibilityCheck.noWayBack(start);
-        if (refusal.isEmpty() && start.reads().isPresent()) {
-            refusal =
-                    RollbackCompatibilityCheck.refusal(
-                            ClusterQuery.at(host, connections(call)),
-                            host.name(),
-                            start.reads().get());
-        }
+        Optional<GuardVerdict> refusal =
+                RollbackCompatibilityCheck.refusal(
+                        host, connections(call), PlannedMemberStart.of(act));
         return refusal.isPresent() ? refusal.get() : QuorumGuard.back(host, connections(call));
     }
 

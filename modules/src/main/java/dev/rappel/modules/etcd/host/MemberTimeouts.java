@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.modules.systemd.SystemdTimeSpan;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The time limits for a member.
@@ -18,10 +19,10 @@ public record MemberTimeouts(Duration stop, Duration start) {
     /**
      * The limits that were asked for, or else those of the unit, where they are longer than usual.
      */
-    static MemberTimeouts of(DiscoveredMember member, MemberRestartArguments args) {
+    static MemberTimeouts of(DiscoveredMember member, Optional<Duration> deadline) {
         return new MemberTimeouts(
-                args.deadline().orElseGet(() -> own(member.property("TimeoutStopUSec"))),
-                args.deadline().orElseGet(() -> toStart(member)));
+                deadline.orElseGet(() -> own(member.property("TimeoutStopUSec"))),
+                deadline.orElseGet(() -> toStart(member)));
     }
 
     /** The limit for a start where none was asked for. */

@@ -9,12 +9,22 @@ import java.util.Optional;
  *     what is planned before
  * @param oldConfig whether the configuration changed after the process was started, likewise
  * @param hindrance why it must not be started with what is on the disk
+ * @param started whether an earlier task of the plan starts or restarts it
  */
 public record RestartNeed(
         DiscoveredMember member,
         boolean oldProgram,
         boolean oldConfig,
-        Optional<HostProblem> hindrance) {
+        Optional<HostProblem> hindrance,
+        boolean started) {
+    RestartNeed(
+            DiscoveredMember member,
+            boolean oldProgram,
+            boolean oldConfig,
+            Optional<HostProblem> hindrance) {
+        this(member, oldProgram, oldConfig, hindrance, false);
+    }
+
     static RestartNeed of(DiscoveredMember member) {
         return new RestartNeed(
                 member,
@@ -25,10 +35,14 @@ public record RestartNeed(
 
     /** The same with what came out later. */
     RestartNeed with(Optional<HostProblem> found) {
-        return new RestartNeed(member, oldProgram, oldConfig, hindrance.or(() -> found));
+        return new RestartNeed(member, oldProgram, oldConfig, hindrance.or(() -> found), started);
+    }
+
+    boolean isUp() {
+        return started || member.isWell();
     }
 
     boolean isFresh() {
-        return member.isWell() && !oldProgram && !oldConfig;
+        return isUp() && !oldProgram && !oldConfig;
     }
 }

@@ -1,9 +1,13 @@
 package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
@@ -40,6 +44,18 @@ public final class RollbackCompatibilityCheck {
      */
     public static boolean isOneWay(VersionNumber previous) {
         return MinorVersion.of(previous).equals(OLDEST) && previous.patch() < RETURNS;
+    }
+
+    /**
+     * Returns why the binary that ran before this start must not run again, if there is a reason.
+     */
+    static Optional<GuardVerdict> refusal(
+            HostAccess host, MemberAccessByHost connections, PlannedMemberStart start)
+            throws Failure, InterruptedException {
+        Optional<GuardVerdict> refusal = noWayBack(start);
+        return refusal.isPresent() || start.reads().isEmpty()
+                ? refusal
+                : refusal(ClusterQuery.at(host, connections), host.name(), start.reads().get());
     }
 
     /** The refusal of a rollback that no etcd of before supports. */

@@ -66,6 +66,11 @@ final class StaticPod implements Supervisor {
                 Long.toString(Math.max(1, limits.start().toSeconds())));
     }
 
+    @Override
+    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts limits) {
+        return Optional.empty();
+    }
+
     /** The kubelet itself stops what runs when the manifest of before is back. */
     @Override
     public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts limits) {

@@ -20,6 +20,12 @@ interface Supervisor {
     /** Starts the member with what is on the disk, or restarts it, and waits until it has begun. */
     Step start(DiscoveredMember member, MemberTimeouts limits);
 
+    /**
+     * Stops the member and waits until it has exited; empty if this supervisor cannot keep it
+     * stopped.
+     */
+    Optional<Step> stop(DiscoveredMember member, MemberTimeouts limits);
+
     /** Brings the member back with the program and the files of before, once those are back. */
     Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts limits);
 

@@ -39,6 +39,11 @@ final class SystemdUnit implements Supervisor {
     }
 
     @Override
+    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts limits) {
+        return Optional.of(control(member, limits, "stop"));
+    }
+
+    @Override
     public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts limits) {
         // A member that did not run before is left as it was.
         return new Undo.Steps(

@@ -260,11 +260,12 @@ final class MemberRestartModuleTest {
     void stop_and_start_have_the_units_own_time() throws Exception {
         DiscoveredMember slow =
                 member("active", "show TimeoutStopUSec=10min", "show TimeoutStartUSec=infinity");
-        assertThat(MemberTimeouts.of(slow, CALL.args()))
+        assertThat(MemberTimeouts.of(slow, Optional.empty()))
                 .isEqualTo(new MemberTimeouts(Duration.ofMinutes(10), Duration.ofMinutes(30)));
         assertThat(
                         MemberTimeouts.of(
-                                member("active", "show TimeoutStopUSec=1min 30s"), CALL.args()))
+                                member("active", "show TimeoutStopUSec=1min 30s"),
+                                Optional.empty()))
                 .isEqualTo(new MemberTimeouts(Duration.ofMinutes(3), Duration.ofMinutes(3)));
     }
 

@@ -1,4 +1,4 @@
-package dev.rappel.modules.command;
+package dev.rappel.modules;
 
 import java.util.ArrayList;
 import java.util.List;

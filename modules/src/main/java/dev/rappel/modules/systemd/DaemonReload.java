@@ -1,0 +1,83 @@
+package dev.rappel.modules.systemd;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.modules.ScriptFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A task with {@code daemon_reload} and no unit. Its state is that of systemd itself. */
+final class DaemonReload {
+    /** What systemd and its standard generators read. */
+    private static final List<String> SOURCES =
+            List.of(
+                    "/etc/systemd",
+                    "/run/systemd/system",
+                    "/usr/local/lib/systemd",
+                    "/usr/lib/systemd",
+                    "/lib/systemd",
+                    "/etc/fstab",
+                    "/etc/crypttab",
+                    "/etc/init.d",
+                    "/etc/containers/systemd");
+
+    private static final String SUBJECT = "systemd";
+    private static final String NEEDED = "NeedDaemonReload";
+    private static final String QUERY =
+            ScriptFactory.text(DaemonReload.class, "changed-unit-files.sh");
+    private static final Step RELOAD =
+            UnitChangePlanner.run(ScriptFactory.text(DaemonReload.class, "daemon-reload.sh"));
+
+    static final Undo UNDO = new Undo.Steps(List.of(), List.of(RELOAD));
+
+    private DaemonReload() {}
+
+    static ObservationMethod<UnitState> observe() {
+        return new ObservationMethod.Scripted<>(
+                ScriptFactory.reading(QUERY, SOURCES.toArray(String[]::new)),
+                reply -> state(!reply.out().isBlank()));
+    }
+
+    private static UnitState state(boolean needed) {
+        return new UnitState(
+                "",
+                Map.of(NEEDED, needed ? "yes" : "no"),
+                false,
+                false,
+                List.of(),
+                Map.of(),
+                false);
+    }
+
+    static UnitState predict(UnitState observed, List<Act> earlier) {
+        boolean changed =
+                earlier.stream()
+                        .filter(act -> act.kind().changes())
+                        .map(act -> act.subject() + "/")
+                        .anyMatch(path ->
+                                SOURCES.stream().anyMatch(source -> path.startsWith(source + "/")));
+        return changed ? state(true) : observed;
+    }
+
+    /**
+     * Reloads even if no known source changed, since a generator can read any file, but does not
+     * report that as a change.
+     */
+    static Change<UnitState> diff(UnitState state, ModuleCall<SystemdArguments> call) {
+        if (!call.args().daemonReload() || call.done().isPresent()) {
+            return new Change.None<>();
+        }
+        Act act =
+                Act.quiet(
+                        state.unread() ? Act.Kind.CHANGE : Act.Kind.CHECK,
+                        SUBJECT,
+                        UnitAction.DAEMON_RELOAD.word(),
+                        RELOAD);
+        return new Change.Some<>(List.of(act), state(false), Set.of());
+    }
+}

@@ -1,0 +1,24 @@
+package dev.rappel.modules.systemd;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Effect;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state in which an act leaves a unit, for the predictions of later tasks of any module.
+ *
+ * @param unit the unit's primary name
+ * @param running true if the act starts a new process from the files on disk, false if it stops the
+ *     unit
+ */
+public record PlannedUnitState(String unit, boolean running) implements Effect {
+    /** Returns whether the unit runs after these acts; empty if none of them starts or stops it. */
+    public static Optional<Boolean> runsAfter(List<Act> acts, String unit) {
+        return acts.stream()
+                .flatMap(act -> act.effects(PlannedUnitState.class))
+                .filter(planned -> planned.unit.equals(unit))
+                .map(PlannedUnitState::running)
+                .reduce((_, last) -> last);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.rappel.modules.systemd;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import java.time.Duration;
+import java.util.List;
+
+/** Reloads a running unit, and reloads it again once a rollback has restored its files. */
+final class UnitReload {
+    /** The systemd property that says whether a unit supports reloading. */
+    static final String CAN_RELOAD = "CanReload";
+
+    /** The field of {@link ModuleCall#done} that records the reload. */
+    static final String RELOADED = "reloaded";
+
+    private static final String SCRIPT = ScriptFactory.text(UnitReload.class, "reload.sh");
+
+    private UnitReload() {}
+
+    static boolean isDone(ModuleCall<SystemdArguments> call) {
+        return call.done().filter(done -> done.fields().containsKey(RELOADED)).isPresent();
+    }
+
+    /** A reload counts as a disruption because it can kill the process: etcd exits on SIGHUP. */
+    static Act act(UnitState state, SystemdArguments args) {
+        return Act.quiet(
+                        Act.Kind.INTERRUPT,
+                        state.unit(),
+                        UnitAction.RELOAD.word(),
+                        step(state, args, "reload"))
+                .declaring(
+                        List.of(
+                                UnitAction.RELOAD,
+                                new Disruption(
+                                        new Disruption.Unit(state.unit()),
+                                        Disruption.Extent.TEMPORARY)));
+    }
+
+    static Step undo(UnitState before, SystemdArguments args) {
+        return step(before, args, "rollback");
+    }
+
+    private static Step step(UnitState state, SystemdArguments args, String mode) {
+        Duration deadline = args.deadline().orElseGet(() -> UnitTimeouts.of(state.properties()));
+        return new Step.Run(
+                Script.of(SCRIPT, deadline, new Value.Text(state.unit()), new Value.Text(mode)));
+    }
+}
