@@ -3,7 +3,7 @@ package dev.rappel.cli;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
-import dev.rappel.engine.plan.EarlierChange;
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.report.PlanText;
@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Makes a plan, shows it, has it approved and runs it, for every command that does. */
@@ -74,18 +73,18 @@ final class PlanAndRun {
     /**
      * @param become whether tasks that say nothing of it run as root, besides when the command's
      *     own words say so
-     * @param earlier what the run that is resumed has changed
+     * @param resumed the run that this one resumes
      */
     ExitCode go(
             List<Path> playbooks,
             PlaybookOptions options,
             boolean become,
-            Set<EarlierChange> earlier,
+            Optional<RecordedRun> resumed,
             Condition condition)
             throws Failure, InterruptedException {
         Duration reconnect = how.reconnect();
         try (PlanCreation planning =
-                new PlanCreation(outlets, work, work.become() || become, earlier)) {
+                new PlanCreation(outlets, work, work.become() || become, resumed)) {
             return switch (planning.plan(playbooks, options)) {
                 case PlanCreation.Result.Ended(ExitCode code) -> code;
                 case PlanCreation.Result.Made made -> {

@@ -1,14 +1,15 @@
 package dev.rappel.cli;
 
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.EarlierChange;
 import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.MissingLocalFileCheck;
 import dev.rappel.engine.plan.OfflineTaskCheck;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -32,7 +33,7 @@ final class PlanCreation implements AutoCloseable {
     private final CommandOutput outlets;
     private final ConnectingCommandOptions work;
     private final boolean become;
-    private final Set<EarlierChange> earlier;
+    private final Optional<RecordedRun> resumed;
     private Optional<PlaybookSession> site = Optional.empty();
 
     /** The end of the preparation. */
@@ -60,18 +61,18 @@ final class PlanCreation implements AutoCloseable {
      * @param become whether tasks that say nothing of it run as root
      */
     PlanCreation(CommandOutput outlets, ConnectingCommandOptions work, boolean become) {
-        this(outlets, work, become, Set.of());
+        this(outlets, work, become, Optional.empty());
     }
 
     /**
-     * @param earlier what the run that is resumed has changed
+     * @param resumed the run that the plan resumes
      */
     PlanCreation(
             CommandOutput outlets,
             ConnectingCommandOptions work,
             boolean become,
-            Set<EarlierChange> earlier) {
-        this.earlier = Set.copyOf(earlier);
+            Optional<RecordedRun> resumed) {
+        this.resumed = resumed;
         this.outlets = outlets;
         this.work = work;
         this.become = become;
@@ -114,7 +115,8 @@ final class PlanCreation implements AutoCloseable {
                         become,
                         secrets,
                         reading.playbooks(),
-                        earlier);
+                        resumed.map(run -> run.missed().changes()).orElse(Set.of()),
+                        resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
         if (!problems.hasErrors()) {
             OfflineTaskCheck.wrong(reading.playbooks(), calls, inventory.get(), secrets)
                     .forEach(problems::add);

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -119,7 +120,15 @@ record PlaybookSession(
         Session.Planned planned = engine().plan(reading.playbooks());
         List<PlayPlan> plays = planned.plays();
         return new Planned(
-                new Plan(id, made, asked, PlanInputHashes.of(reading, inventory, plays), plays),
+                new Plan(
+                        id,
+                        made,
+                        asked,
+                        PlanInputHashes.of(reading, inventory, plays),
+                        plays,
+                        new IdentityProbe(inventory, calls, links).of(plays, forks),
+                        calls.resumeState(),
+                        false),
                 planned.values(),
                 planned.speaks());
     }

@@ -1,6 +1,8 @@
 package dev.rappel.cli;
 
+import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +81,18 @@ final class ResumeCommand implements Callable<Integer> {
                 plan.playbooks(),
                 plan.options(more),
                 plan.plan().asked().become(),
-                past.run().missed().changes(),
-                _ -> {});
+                Optional.of(past.run()),
+                now -> requireSameServices(past.run(), now, run));
+    }
+
+    private static void requireSameServices(RecordedRun past, Plan now, PlanAndRun run)
+            throws Failure {
+        List<String> replacements = past.replacements(now);
+        if (!replacements.isEmpty()) {
+            run.offer(List.of(new NextCommands(now, run.secrets()).plan()));
+            throw Failure.of(Failure.Kind.STALE, past.name() + " cannot be resumed")
+                    .why("the cluster has been replaced since; nothing was touched")
+                    .evidence(replacements);
+        }
     }
 }

@@ -4,7 +4,6 @@ import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,14 +60,14 @@ final class RunCommand implements Callable<Integer> {
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
         Optional<SavedPlan> saved = SavedPlan.among(files);
         if (saved.isEmpty()) {
-            return run.go(files, options, false, Set.of(), _ -> {});
+            return run.go(files, options, false, Optional.empty(), _ -> {});
         }
         SavedPlan plan = saved.get();
         return run.go(
                 plan.playbooks(),
                 plan.options(options),
                 plan.plan().asked().become(),
-                Set.of(),
+                Optional.empty(),
                 now -> plan.check(now, run.secrets()));
     }
 }

@@ -107,7 +107,19 @@ record SavedPlan(Path file, Plan plan) {
                 .map(Plan.FileHash::path)
                 .filter(path -> Path.of(path).endsWith(Path.of(named).normalize()))
                 .findFirst()
+                .map(path ->
+                        Files.exists(Path.of(path)) ? path : shipped(Path.of(path)).orElse(path))
                 .orElse(named);
+    }
+
+    /** This installation's copy of a playbook that was shipped with one that is gone. */
+    private static Optional<String> shipped(Path file) {
+        Path directory = file.getParent();
+        return directory != null && directory.endsWith("playbooks")
+                ? ShippedFiles.installed()
+                        .playbook(String.valueOf(file.getFileName()))
+                        .map(Path::toString)
+                : Optional.empty();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.rappel.cli.etcd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rappel.cli.RappelProcess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.LocalCommand;
@@ -7,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The command as a user runs it, as a process of its own.
@@ -44,6 +49,33 @@ record Command(Path folder) {
         System.out.println("--- rappel " + words.getFirst() + ": " + result.status());
         System.out.println(result.out() + result.err());
         return result;
+    }
+
+    /** Runs {@code rappel} with {@code --json} and kills it at the first event that matches. */
+    void killAt(String event, List<String> arguments) throws Failure, InterruptedException {
+        Pattern pattern = Pattern.compile(event);
+        Pattern process = Pattern.compile("\"process\":([0-9]+)");
+        AtomicLong pid = new AtomicLong();
+        LocalCommand.Result result =
+                LocalCommand.of(
+                                RappelProcess.commandLine(
+                                        Stream.concat(arguments.stream(), Stream.of("--json"))
+                                                .toArray(String[]::new)))
+                        .in(folder)
+                        .with("RAPPEL_STATE", folder.resolve("state").toString())
+                        .within(PATIENCE)
+                        .onLine(line -> {
+                            process.matcher(line)
+                                    .results()
+                                    .forEach(match ->
+                                            pid.compareAndSet(0, Long.parseLong(match.group(1))));
+                            if (pattern.matcher(line).find()) {
+                                ProcessHandle.of(pid.get())
+                                        .ifPresent(ProcessHandle::destroyForcibly);
+                            }
+                        })
+                        .run();
+        assertThat(result.out()).containsPattern(pattern);
     }
 
     /** The notes of the newest run. */

@@ -15,6 +15,7 @@ import dev.rappel.lab.process.LocalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -89,6 +90,35 @@ final class RecoveryIT {
                 .contains("required revision has been compacted");
         assertThat(roll.host("etcd1").exec("ls /var/lib/etcd").out()).contains("member.before-");
         assertUnchanged(roll, playbook, "-e", snapshot);
+
+        // A resumed restore keeps what the restored cluster has acknowledged; plans for the cluster
+        // before it are stale.
+        assertThat(roll.rappel("plan", take, "--out", "before.json").status()).isZero();
+        roll.killAt(
+                "play_started.*After",
+                playbook,
+                "-e",
+                snapshot,
+                "-e",
+                "etcd_restore_while_serving=true");
+        String _ = roll.leader();
+        put(roll, "after");
+        LocalCommand.Result resumed = roll.resume(latestRun(roll));
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+        assertThat(roll.cluster().etcdctl("get", "k", "--print-value-only").out().strip())
+                .isEqualTo("after");
+        LocalCommand.Result stale = roll.runSaved("before.json");
+        assertThat(stale.status()).isEqualTo(5);
+        assertThat(stale.err()).contains("but the host is now in cluster");
+    }
+
+    /** The kill may come too late, and only an unfinished run is resumed without its name. */
+    private static String latestRun(TestRoll roll) throws Exception {
+        try (Stream<Path> runs = Files.list(roll.folder().resolve("state/runs"))) {
+            return runs.map(run -> run.getFileName().toString())
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
     }
 
     @Test
@@ -124,10 +154,13 @@ final class RecoveryIT {
         assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
 
         String drop = "etcd_drop_old_authority=true";
-        LocalCommand.Result gone = roll.rappel("run", playbook, "-y", "-e", folder, "-e", drop);
+        roll.killAt("task_ended.*Put the new files there", playbook, "-e", folder, "-e", drop);
+        LocalCommand.Result gone = roll.resume();
         assertThat(gone.status()).as(gone.out() + gone.err()).isZero();
-        assertThat(roll.host("etcd1").exec("cat /etc/etcd/pki/ca.pem").out().strip())
-                .isEqualTo(Files.readString(authority.ca()).strip());
+        for (String host : roll.hosts()) {
+            assertThat(roll.host(host).exec("cat /etc/etcd/pki/ca.pem").out().strip())
+                    .isEqualTo(Files.readString(authority.ca()).strip());
+        }
         assertUnchanged(roll, playbook, "-e", folder, "-e", drop);
     }
 

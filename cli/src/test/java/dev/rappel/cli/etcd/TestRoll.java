@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A cluster and the command, as a process of its own, that changes its version. */
 final class TestRoll {
@@ -121,6 +122,23 @@ final class TestRoll {
         }
         all.addAll(Arrays.asList(words));
         return new Command(folder).run(all);
+    }
+
+    /**
+     * Runs a playbook that needs no archive, and kills the run at the first JSON event that
+     * matches.
+     */
+    void killAt(String event, Path playbook, String... words) throws Failure, InterruptedException {
+        List<String> all =
+                new ArrayList<>(
+                        List.of("run", playbook.toString(), "-y", "-i", inventory.toString()));
+        all.addAll(Arrays.asList(words));
+        new Command(folder).killAt(event, all);
+    }
+
+    LocalCommand.Result resume(String... words) throws Failure, InterruptedException {
+        return new Command(folder)
+                .run(Stream.concat(Stream.of("resume", "-y"), Stream.of(words)).toList());
     }
 
     /** {@code rappel run PLAN}, of a plan that was saved in {@link #folder}. */

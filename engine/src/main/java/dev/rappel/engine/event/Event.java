@@ -138,8 +138,32 @@ public sealed interface Event {
     record ActStarted(Instant at, TaskPlace place, int number, Act act, boolean remedy)
             implements Event {}
 
-    record ActEnded(Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took)
-            implements Event {}
+    /**
+     * @param receipt present for the last act of a change that modifies the host
+     */
+    record ActEnded(
+            Instant at,
+            TaskPlace place,
+            int number,
+            Act act,
+            boolean remedy,
+            Duration took,
+            Optional<Receipt> receipt)
+            implements Event {
+        /** The end of an act that does not complete a change. */
+        public ActEnded(
+                Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took) {
+            this(at, place, number, act, remedy, took, Optional.empty());
+        }
+    }
+
+    /**
+     * What a resumed run needs to skip a finished change. Only the journal has it.
+     *
+     * @param arguments the digest of the task's arguments
+     * @param done what the acts returned
+     */
+    record Receipt(String arguments, Value.Fields done) {}
 
     /** The host refused an act that was started, and did nothing of it. */
     record ActRefused(Instant at, TaskPlace place, int number) implements Event {}

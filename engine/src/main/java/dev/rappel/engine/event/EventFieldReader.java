@@ -90,6 +90,10 @@ record EventFieldReader(JsonNode node) {
         return acts;
     }
 
+    Optional<Event.Receipt> receipt() {
+        return some("arguments").map(arguments -> new Event.Receipt(arguments, fields("done")));
+    }
+
     Undo undo(String field) {
         return ActJson.undo(node.path(field));
     }

@@ -128,6 +128,14 @@ final class EventFieldWriter {
         return this;
     }
 
+    EventFieldWriter receipt(Optional<Event.Receipt> receipt) {
+        if (journal) {
+            receipt.ifPresent(
+                    r -> node.put("arguments", r.arguments()).set("done", values.write(r.done())));
+        }
+        return this;
+    }
+
     EventFieldWriter undo(String field, Undo undo) {
         if (journal) {
             node.set(field, new ActJson(secrets).write(undo));

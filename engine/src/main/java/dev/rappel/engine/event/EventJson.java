@@ -106,7 +106,8 @@ public final class EventJson {
                             .number("number", e.number())
                             .act("act", e.act())
                             .mark("remedy", e.remedy())
-                            .seconds("took", e.took());
+                            .seconds("took", e.took())
+                            .receipt(e.receipt());
             case Event.ActRefused e ->
                     to.event("act_refused", e).place(e.place()).number("number", e.number());
             case Event.ResultKnown e ->
@@ -245,7 +246,8 @@ public final class EventJson {
                             e.count("number"),
                             e.act("act"),
                             e.truth("remedy"),
-                            e.seconds("took"));
+                            e.seconds("took"),
+                            e.receipt());
             case "act_refused" -> new Event.ActRefused(at, e.place(), e.count("number"));
             case "result" ->
                     new Event.ResultKnown(at, e.place(), e.fields("result"), e.fields("facts"));

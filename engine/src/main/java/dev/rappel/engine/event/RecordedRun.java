@@ -1,7 +1,9 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.event.Event.HostSummary;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
@@ -115,6 +117,26 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                 ? List.of()
                 : new NextCommands(plan(), new KnownSecrets())
                         .afterStop(name(), RunState.after(events));
+    }
+
+    /** What a run that resumes this one must not repeat, and the phase that it is in. */
+    public ResumeState resumeState() {
+        return ResumeStateReader.read(plan(), events);
+    }
+
+    /**
+     * Describes each host whose service has been replaced since this run's plan was made, unless
+     * the run may have done that itself, as a restore does.
+     */
+    public List<String> replacements(Plan now) {
+        boolean irreversible =
+                events.stream()
+                        .anyMatch(event ->
+                                event instanceof Event.ChangeStarted change
+                                        && change.undo() instanceof Undo.Impossible
+                                        && change.acts().stream()
+                                                .anyMatch(act -> act.kind().changes()));
+        return irreversible ? List.of() : plan().replacements(now.identities());
     }
 
     /** Whether it came to the end of its plan. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.EarlierChange;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.TaskPlan.Followed;
@@ -55,6 +56,7 @@ public final class RunState {
     private final Map<String, HostState> hosts = new LinkedHashMap<>();
     private final Set<String> changingHosts = new LinkedHashSet<>();
     private List<PlayPlan> plays = List.of();
+    private Optional<Plan> plan = Optional.empty();
     private Optional<RollbackRecipe> rollback = Optional.empty();
 
     /** The state after these events. */
@@ -71,6 +73,7 @@ public final class RunState {
     synchronized void apply(Event event) {
         switch (event) {
             case Event.RunStarted started -> {
+                plan = Optional.of(started.plan());
                 plays = started.plan().plays();
                 plays.forEach(play -> play.hosts().forEach(this::of));
                 for (PlayPlan play : plays) {
@@ -172,6 +175,11 @@ public final class RunState {
         }
         boolean away = ended.stuck().get().kind() == Failure.Kind.UNREACHABLE;
         return away && before == HostStatus.UNREACHABLE ? HostStatus.UNREACHABLE : HostStatus.STUCK;
+    }
+
+    /** The plan of a run that has started. */
+    public synchronized Plan plan() {
+        return plan.orElseThrow();
     }
 
     /** Every host with its state, in the plan's order. */

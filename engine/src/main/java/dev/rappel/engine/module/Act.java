@@ -2,7 +2,10 @@ package dev.rappel.engine.module;
 
 import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +81,23 @@ public record Act(
                 disrupts || more.stream().anyMatch(Disruption.class::isInstance),
                 steps,
                 Stream.<Effect>concat(effects.stream(), more.stream()).toList());
+    }
+
+    /** Returns this act with {@link Effect#details}. */
+    public Act detailing(Map<String, String> details) {
+        return declaring(List.of(new ActDetails(details)));
+    }
+
+    /** The {@link Effect#details} of all its effects. */
+    public SortedMap<String, String> details() {
+        SortedMap<String, String> details = new TreeMap<>();
+        effects.forEach(effect -> details.putAll(effect.details()));
+        return details;
+    }
+
+    /** Whether it is needed wherever a role is; see {@link Approval#FOLLOWS_ROLE}. */
+    public boolean followsRole() {
+        return effects.contains(Approval.FOLLOWS_ROLE);
     }
 
     /** Its effects of one type, in their order. */

@@ -67,6 +67,22 @@ public interface Module<A extends Record, S> {
         return true;
     }
 
+    /**
+     * Whether the result selects the phase of a procedure that the hosts alone do not determine. A
+     * resumed run then passes the earlier result as {@link ModuleCall#resumed}.
+     */
+    default boolean choosesPhase() {
+        return false;
+    }
+
+    /**
+     * Whether a resumed run does the acts again although they finished, because they are harmless
+     * and worth more when fresh.
+     */
+    default boolean repeatsOnResume() {
+        return false;
+    }
+
     /** Works out the change; pure: the same state and call always give the same one. */
     Change<S> diff(S state, ModuleCall<A> call);
 

@@ -18,9 +18,11 @@ import java.util.function.Function;
  * @param contents for each argument that means a file or a template, the bytes
  * @param secret the names of the arguments whose value holds a secret: what is made of them must go
  *     into a {@link Value.Secret} again
- * @param done what the acts of this very task gave back on this host earlier in this run; empty as
- *     long as nothing was done
+ * @param done what the acts of this very task gave back on this host earlier in this run or the one
+ *     it resumes; empty as long as nothing was done
  * @param elsewhere gives the arguments that this task has on another host, by its name
+ * @param resumed the result that this task had in the run that is resumed, for modules that {@link
+ *     Module#choosesPhase}
  * @param <A> the module's argument record
  */
 public record ModuleCall<A extends Record>(
@@ -30,13 +32,25 @@ public record ModuleCall<A extends Record>(
         Map<String, FileContent> contents,
         Set<String> secret,
         Optional<Value.Fields> done,
-        Function<String, Optional<A>> elsewhere) {
-
+        Function<String, Optional<A>> elsewhere,
+        Optional<Value.Fields> resumed) {
     public ModuleCall {
         judged = Map.copyOf(judged);
         values = Map.copyOf(values);
         contents = Map.copyOf(contents);
         secret = Set.copyOf(secret);
+    }
+
+    /** A call in a run that resumes none. */
+    public ModuleCall(
+            A args,
+            Map<String, List<Judged>> judged,
+            Map<String, Value> values,
+            Map<String, FileContent> contents,
+            Set<String> secret,
+            Optional<Value.Fields> done,
+            Function<String, Optional<A>> elsewhere) {
+        this(args, judged, values, contents, secret, done, elsewhere, Optional.empty());
     }
 
     /** A call of a task that is the same on all hosts. */
@@ -79,7 +93,21 @@ public record ModuleCall<A extends Record>(
     /** The same call after its acts gave this back. */
     public ModuleCall<A> done(Value.Fields given) {
         return new ModuleCall<>(
-                args, judged, values, contents, secret, Optional.of(given), elsewhere);
+                args, judged, values, contents, secret, Optional.of(given), elsewhere, resumed);
+    }
+
+    /** The same call, of a task that had this result in the run that is resumed. */
+    public ModuleCall<A> resuming(Value.Fields result) {
+        return new ModuleCall<>(
+                args, judged, values, contents, secret, done, elsewhere, Optional.of(result));
+    }
+
+    /** A text field of the {@link #resumed} result. */
+    public Optional<String> resumedText(String field) {
+        return resumed.flatMap(result ->
+                result.fields().get(field) instanceof Value.Text(String text)
+                        ? Optional.of(text)
+                        : Optional.empty());
     }
 
     /** The result of {@link Module#act} when there is nothing to return. */

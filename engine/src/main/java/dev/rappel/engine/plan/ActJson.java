@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ActDetails;
+import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
@@ -15,8 +18,10 @@ import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -44,6 +49,14 @@ public final class ActJson {
                     difference.set("before", values.write(d.before()));
                     difference.set("after", values.write(d.after()));
                 });
+        Map<String, String> details = act.details();
+        if (!details.isEmpty()) {
+            ObjectNode object = node.putObject("details");
+            details.forEach((name, value) -> object.set(name, values.text(value)));
+        }
+        if (act.followsRole()) {
+            node.put("follows_role", true);
+        }
         node.put("disrupts", act.disrupts());
         node.set("steps", steps(act.steps()));
         return node;
@@ -66,7 +79,22 @@ public final class ActJson {
                 difference,
                 node.path("disrupts").booleanValue(),
                 steps(node.path("steps")),
-                List.of());
+                effects(node));
+    }
+
+    private static List<Effect> effects(JsonNode act) {
+        List<Effect> effects = new ArrayList<>();
+        if (act.has("details")) {
+            Map<String, String> details = new HashMap<>();
+            act.get("details")
+                    .properties()
+                    .forEach(field -> details.put(field.getKey(), field.getValue().asText()));
+            effects.add(new ActDetails(details));
+        }
+        if (act.path("follows_role").booleanValue()) {
+            effects.add(Approval.FOLLOWS_ROLE);
+        }
+        return effects;
     }
 
     public ObjectNode write(Undo undo) {

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.playbook.TemplatedValue;
 import dev.rappel.engine.playbook.TemplatedValueEvaluator;
 import dev.rappel.engine.text.Diagnostic;
@@ -24,6 +25,7 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -310,6 +313,31 @@ final class CallBuilder<A extends Record> {
             String on,
             RunAs rights,
             boolean changedEarlier) {
-        return new CallResolution.Ready<>(module, call, title, on, rights, changedEarlier);
+        return new CallResolution.Ready<>(
+                module,
+                call,
+                title,
+                on,
+                rights,
+                changedEarlier,
+                () -> digest(on),
+                Optional.empty());
+    }
+
+    /** Leaves secrets out: a short one could be guessed from its hash. */
+    private String digest(String on) {
+        ValueJson json = new ValueJson(secrets);
+        StringBuilder text = new StringBuilder(spec.name()).append(' ').append(on);
+        new TreeMap<>(given)
+                .forEach((name, value) ->
+                        text.append(' ').append(name).append('=').append(json.write(value)));
+        new TreeMap<>(contents)
+                .forEach((_, content) ->
+                        text.append(' ')
+                                .append(
+                                        content instanceof FileContent.Inline inline
+                                                ? json.write(inline.text())
+                                                : content.sha256()));
+        return Sha256.of(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

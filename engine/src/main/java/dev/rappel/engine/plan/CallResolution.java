@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -10,8 +11,11 @@ import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.Supplier;
 
 /** A task on a host, or one turn of its loop there, as far as it can be worked out now. */
 public sealed interface CallResolution {
@@ -23,6 +27,8 @@ public sealed interface CallResolution {
      * @param title the task's name on this host
      * @param on the host on which it is done, another one where it is delegated
      * @param changedEarlier whether it changed something in the run that is resumed
+     * @param arguments gives a digest of the arguments, without their secrets
+     * @param finished the change that it finished in the run that is resumed
      */
     record Ready<A extends Record, S>(
             Module<A, S> module,
@@ -30,8 +36,59 @@ public sealed interface CallResolution {
             String title,
             String on,
             RunAs rights,
-            boolean changedEarlier)
+            boolean changedEarlier,
+            Supplier<String> arguments,
+            Optional<FinishedChange> finished)
             implements CallResolution {
+        /** Observes the state that a call is about. */
+        @FunctionalInterface
+        public interface Observer<A extends Record, S> {
+            S observe(ModuleCall<A> call) throws Failure, InterruptedException;
+        }
+
+        /** A call whose acts are done, and the state after them. */
+        public record Recalled<A extends Record, S>(Ready<A, S> ready, S state) {}
+
+        /**
+         * Checks whether the resumed run has left nothing to do here. The module sees what its acts
+         * returned then, exactly as if they had just ended.
+         *
+         * @param earlier the acts of this run on the host so far
+         * @return empty if the task is to be observed and done like any other
+         */
+        public Optional<Recalled<A, S>> recall(List<Act> earlier, Observer<A, S> observer)
+                throws Failure, InterruptedException {
+            if (finished.isEmpty()
+                    || finished.get()
+                            .isOutdatedBy(earlier, changesAnything(finished.get().acts()))) {
+                return Optional.empty();
+            }
+            ModuleCall<A> done = call.done(finished.get().done());
+            S state = observer.observe(done);
+            boolean nothingLeft =
+                    switch (module.diff(state, done)) {
+                        case Change.None<S> _ -> true;
+                        case Change.Some<S> some -> finished.get().explains(some.acts());
+                        case Change.Blocked<S> _ -> false;
+                    };
+            return nothingLeft
+                    ? Optional.of(new Recalled<>(with(done, finished), state))
+                    : Optional.empty();
+        }
+
+        /** Returns this call without the memory of its finished change, for a retry. */
+        public Ready<A, S> withoutFinished() {
+            return with(call, Optional.empty());
+        }
+
+        /** Returns this call with what the resumed run recorded of it. */
+        Ready<A, S> resuming(Optional<Value.Fields> result, Optional<FinishedChange> change) {
+            return with(result.map(call::resuming).orElse(call), change);
+        }
+
+        private Ready<A, S> with(ModuleCall<A> other, Optional<FinishedChange> change) {
+            return new Ready<>(module, other, title, on, rights, changedEarlier, arguments, change);
+        }
 
         /** The observation of the state that it is about. */
         ObservationMethod<S> observe() {

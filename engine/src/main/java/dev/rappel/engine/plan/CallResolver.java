@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.playbook.BecomeSettings;
 import dev.rappel.engine.playbook.Play;
 import dev.rappel.engine.playbook.Playbook;
@@ -13,20 +14,25 @@ import dev.rappel.engine.playbook.Task;
 import dev.rappel.engine.playbook.TemplatedValue;
 import dev.rappel.engine.playbook.TemplatedValueEvaluator;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +49,8 @@ public final class CallResolver {
     private final Map<String, ConnectionSettings> connections;
     private final boolean becomeAnyway;
     private final KnownSecrets secrets;
+    private final List<Play> plays;
+    private final ResumedTasks resumed;
 
     /** The hosts for which a task changed something in the run that is resumed. */
     private final IdentityHashMap<Task, Set<String>> earlier = new IdentityHashMap<>();
@@ -61,12 +69,13 @@ public final class CallResolver {
             Map<String, ConnectionSettings> connections,
             boolean becomeAnyway,
             KnownSecrets secrets) {
-        this(modules, connections, becomeAnyway, secrets, List.of(), Set.of());
+        this(modules, connections, becomeAnyway, secrets, List.of(), Set.of(), ResumeState.NONE);
     }
 
     /**
      * @param playbooks those that are run
      * @param changes what the run that is resumed has changed
+     * @param resumed what else its journal recorded
      */
     public CallResolver(
             Modules modules,
@@ -74,8 +83,9 @@ public final class CallResolver {
             boolean becomeAnyway,
             KnownSecrets secrets,
             List<Playbook> playbooks,
-            Set<EarlierChange> changes) {
-        List<Play> plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
+            Set<EarlierChange> changes,
+            ResumeState resumed) {
+        this.plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         for (EarlierChange change : changes) {
             change.in(plays)
                     .ifPresent(task ->
@@ -85,6 +95,57 @@ public final class CallResolver {
         this.connections = Map.copyOf(connections);
         this.becomeAnyway = becomeAnyway;
         this.secrets = secrets;
+        List<ResumeState.TaskResult> phases =
+                resumed.results().stream()
+                        .filter(result ->
+                                modules.find(result.module())
+                                        .filter(spec -> module(spec).choosesPhase())
+                                        .isPresent())
+                        .toList();
+        this.resumed = new ResumedTasks(plays, new ResumeState(resumed.finished(), phases));
+    }
+
+    /** What the calls know of the run that is resumed. */
+    public ResumeState resumeState() {
+        return resumed.state();
+    }
+
+    private Module<?, ?> module(ModuleSpec<?> spec) {
+        return made.computeIfAbsent(spec.name(), _ -> modules.module(spec));
+    }
+
+    /** How to reach a service on a host. */
+    record Client(ServiceClient service, RunAs rights) {}
+
+    /**
+     * The distinct clients in a host's tasks, whatever their conditions, as far as their arguments
+     * are known before a run.
+     */
+    List<Client> clients(Host host) {
+        SequencedMap<ServiceClient, Client> clients = new LinkedHashMap<>();
+        NameBindings nothing = new LearnedValues().seen(host.name());
+        for (Play play : plays) {
+            if (!play.hosts().contains(host.name())) {
+                continue;
+            }
+            for (Task task : play.tasks()) {
+                if (task.delegateTo().isEmpty()
+                        && ServiceClient.isIn(task.module().schema().record())) {
+                    NameBindings names =
+                            play.names().bindings(host, task.vars(), nothing, secrets::add);
+                    arguments(task.module(), task, names)
+                            .arguments(task.span())
+                            .flatMap(ServiceClient::in)
+                            .ifPresent(client ->
+                                    clients.putIfAbsent(
+                                            client,
+                                            new Client(
+                                                    client,
+                                                    rights(task.become(), host.name(), names))));
+                }
+            }
+        }
+        return List.copyOf(clients.values());
     }
 
     /** Whether a task changed something for a host in the run that is resumed. */
@@ -131,14 +192,17 @@ public final class CallResolver {
      */
     public List<Turn> turns(Play play, Task task, Host host, NameBindings seen) {
         if (task.loop().isEmpty()) {
-            return List.of(now -> turn(play, task, host, now));
+            return List.of(now -> turn(play, task, host, 0, now));
         }
         NameBindings names = play.names().bindings(host, task.vars(), seen);
         return switch (TemplatedValueEvaluator.evaluate(task.loop().get(), names)) {
-            case EvaluationResult.Known(Value value) ->
-                    elements(value).stream()
-                            .<Turn>map(item -> now -> turn(play, task, host, now.with(ITEM, item)))
-                            .toList();
+            case EvaluationResult.Known(Value value) -> {
+                List<Value> items = elements(value);
+                yield IntStream.range(0, items.size())
+                        .<Turn>mapToObj(
+                                i -> now -> turn(play, task, host, i, now.with(ITEM, items.get(i))))
+                        .toList();
+            }
             case EvaluationResult.Unknown(var unknown) ->
                     List.of(now ->
                             skipped(play, task, host, withoutItem(now))
@@ -226,7 +290,7 @@ public final class CallResolver {
         };
     }
 
-    private CallResolution turn(Play play, Task task, Host host, NameBindings seen) {
+    private CallResolution turn(Play play, Task task, Host host, int turn, NameBindings seen) {
         NameBindings names = play.names().bindings(host, task.vars(), seen, secrets::add);
         Optional<CallResolution> hindrance =
                 IncludeConditionEvaluator.hindrance(play, task, host, seen)
@@ -234,7 +298,26 @@ public final class CallResolver {
         if (hindrance.isPresent()) {
             return hindrance.get();
         }
-        return turn(task.module(), play, task, host, seen, names);
+        CallResolution resolution = turn(task.module(), play, task, host, seen, names);
+        return resolution instanceof CallResolution.Ready<?, ?> ready
+                ? resuming(ready, task, host.name(), turn)
+                : resolution;
+    }
+
+    private CallResolution resuming(
+            CallResolution.Ready<?, ?> ready, Task task, String host, int turn) {
+        Optional<FinishedChange> finished =
+                resumed.finished(task, host, turn, secrets.mask(ready.title()), ready.arguments())
+                        .filter(_ -> !ready.module().repeatsOnResume())
+                        // Journals hold no secrets, so later tasks would get a mask instead of the
+                        // result.
+                        .filter(change -> task.register().isEmpty() || !isMasked(change.done()));
+        return ready.resuming(resumed.result(task, host), finished);
+    }
+
+    private boolean isMasked(Value.Fields result) {
+        return SecretTexts.isIn(result)
+                || new ValueJson(secrets).write(result).toString().contains(SecretMasker.MASK);
     }
 
     private <A extends Record> CallResolution turn(
@@ -264,8 +347,7 @@ public final class CallResolver {
         if (!unknown.isEmpty()) {
             return new CallResolution.Later(unknown);
         }
-        Module<?, ?> module =
-                made.computeIfAbsent(task.module().name(), _ -> modules.module(task.module()));
+        Module<?, ?> module = module(task.module());
         String here = on;
         return builder.ready(
                 module,

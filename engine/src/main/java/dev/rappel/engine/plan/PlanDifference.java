@@ -1,96 +1,233 @@
 package dev.rappel.engine.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/** Finds what has changed since an earlier plan was made. */
+/**
+ * Finds what makes a saved plan stale. Only typed data counts: local files, service identities, and
+ * the {@link ActSignature}s of acts that modify a host. Wording, messages, checks, script texts and
+ * the order of hosts do not.
+ */
 public final class PlanDifference {
-    private PlanDifference() {}
+    private final boolean legacy;
+    private final List<String> lines = new ArrayList<>();
+
+    private PlanDifference(boolean legacy) {
+        this.legacy = legacy;
+    }
 
     /**
-     * One line for each thing that differs; empty when a run of the one is a run of the other. The
-     * ids, the times and the order in which hosts would go now do not count: the order is decided
-     * anew in any run, and what the last host does as such is then done by another one.
+     * One line for each difference; empty if whoever approved {@code saved} has approved {@code
+     * now}.
      */
     public static List<String> of(Plan saved, Plan now, KnownSecrets secrets) {
-        List<String> lines = new ArrayList<>(files(saved, now));
-        if (saved.plays().size() != now.plays().size()) {
-            lines.add("the playbook has other plays");
-            return lines;
-        }
+        // Secrets are not saved, so both plans are compared in their written form.
         PlanJson json = new PlanJson(secrets);
-        for (int i = 0; i < now.plays().size(); i++) {
-            PlayPlan before = saved.plays().get(i);
-            PlayPlan after = now.plays().get(i);
-            if (!List.copyOf(before.hosts()).stream()
-                    .sorted()
-                    .toList()
-                    .equals(after.hosts().stream().sorted().toList())) {
-                lines.add("play \"" + after.title() + "\" has other hosts");
-            } else if (before.tasks().size() != after.tasks().size()) {
-                lines.add("play \"" + after.title() + "\" has other tasks");
-            } else {
-                Map<String, String> instead = instead(before, after);
-                for (int t = 0; t < after.tasks().size(); t++) {
-                    task(before.tasks().get(t), after.tasks().get(t), instead, json, lines);
+        Plan before = PlanJson.read(json.write(saved));
+        Plan after = PlanJson.read(json.write(now));
+        PlanDifference difference = new PlanDifference(saved.legacy());
+        difference.compareFiles(before, after);
+        difference.compareIdentities(saved, now);
+        difference.comparePlays(before.plays(), after.plays());
+        return List.copyOf(difference.lines);
+    }
+
+    private void compareFiles(Plan saved, Plan now) {
+        List<Plan.FileHash> unused = new ArrayList<>(saved.files());
+        unused.removeAll(now.files());
+        for (Plan.FileHash file : now.files()) {
+            if (saved.files().contains(file)) {
+                continue;
+            }
+            if (unused.removeIf(old -> old.path().equals(file.path()))) {
+                lines.add(file.path() + " has changed");
+            } else if (!unused.removeIf(
+                    old ->
+                            isMoved(old, file)
+                                    && now.files().stream()
+                                            .noneMatch(f -> f.path().equals(old.path())))) {
+                lines.add(file.path() + " is new since the plan was made");
+            }
+        }
+        unused.forEach(file -> lines.add(file.path() + " is no longer used"));
+    }
+
+    /** The same file in another directory, as the shipped playbooks of another installation are. */
+    private static boolean isMoved(Plan.FileHash old, Plan.FileHash file) {
+        return old.sha256().equals(file.sha256())
+                && Objects.equals(
+                        Path.of(old.path()).getFileName(), Path.of(file.path()).getFileName());
+    }
+
+    private void compareIdentities(Plan saved, Plan now) {
+        for (HostIdentity planned : saved.identities()) {
+            now.identities().stream()
+                    .filter(planned::isReplacedBy)
+                    .forEach(current -> lines.add(planned.describeReplacement(current)));
+        }
+        boolean outage =
+                now.outlooks()
+                        .flatMap(outcome -> outcome.changingActs().stream())
+                        .flatMap(act -> act.effects(Disruption.class))
+                        .anyMatch(d -> d.extent() == Disruption.Extent.OUTAGE);
+        if (outage) {
+            // An outage needs positive evidence that it hits the cluster that was approved.
+            now.identities().stream()
+                    .map(HostIdentity::identity)
+                    .filter(ServiceIdentity::serving)
+                    .filter(current ->
+                            saved.identities().stream()
+                                    .noneMatch(planned ->
+                                            planned.identity().id().equals(current.id())
+                                                    || now.identities().stream()
+                                                            .anyMatch(planned::isReplacedBy)))
+                    .distinct()
+                    .forEach(current ->
+                            lines.add(
+                                    "%s cluster %s is serving, and the plan does not record that it was made for this cluster"
+                                            .formatted(current.service(), current.id())));
+        }
+    }
+
+    private void comparePlays(List<PlayPlan> saved, List<PlayPlan> now) {
+        if (saved.size() != now.size()) {
+            lines.add("the playbook has other plays");
+            return;
+        }
+        for (int i = 0; i < now.size(); i++) {
+            comparePlay(saved.get(i), now.get(i));
+        }
+    }
+
+    private void comparePlay(PlayPlan before, PlayPlan after) {
+        String play = "play \"" + after.title() + "\"";
+        if (!Set.copyOf(before.hosts()).equals(Set.copyOf(after.hosts()))) {
+            lines.add(play + " has other hosts");
+            return;
+        }
+        if (before.tasks().size() != after.tasks().size()) {
+            lines.add(play + " has other tasks");
+            return;
+        }
+        if (after.allowsOutage() && !before.allowsOutage()) {
+            lines.add(play + " now allows an outage");
+        }
+        for (GuardedCluster cluster : after.clusters()) {
+            List<String> approved =
+                    before.clusters().stream()
+                            .filter(c ->
+                                    c.service().equals(cluster.service())
+                                            && !Collections.disjoint(c.hosts(), cluster.hosts()))
+                            .flatMap(c -> c.id().stream())
+                            .toList();
+            if (!approved.isEmpty() && cluster.id().filter(approved::contains).isEmpty()) {
+                lines.add(
+                        "%s was planned for %s cluster %s, but now interrupts %s"
+                                .formatted(
+                                        play,
+                                        cluster.service(),
+                                        String.join(", ", approved),
+                                        cluster.id()
+                                                .map(id -> "cluster " + id)
+                                                .orElse("a cluster that cannot be identified")));
+            }
+        }
+        for (int t = 0; t < after.tasks().size(); t++) {
+            TaskPlan task = after.tasks().get(t);
+            for (TaskPlan.HostOutlook outlook : task.outlooks()) {
+                if (!isApproved(before, after, t, outlook)) {
+                    lines.add(
+                            outlook.host() + ": \"" + task.title() + "\" would do something else");
                 }
             }
-        }
-        return lines;
-    }
-
-    private static List<String> files(Plan saved, Plan now) {
-        Map<String, String> before = new HashMap<>();
-        saved.files().forEach(f -> before.put(f.path(), f.sha256()));
-        List<String> lines = new ArrayList<>();
-        for (Plan.FileHash file : now.files()) {
-            String hash = before.remove(file.path());
-            if (hash == null) {
-                lines.add(file.path() + " is new since the plan was made");
-            } else if (!hash.equals(file.sha256())) {
-                lines.add(file.path() + " has changed");
+            if (before.tasks().get(t).outlooks().size() != task.outlooks().size()) {
+                lines.add("\"" + task.title() + "\" is for other hosts");
             }
         }
-        before.keySet().stream().sorted().forEach(f -> lines.add(f + " is no longer used"));
-        return lines;
     }
 
-    /** The host that went last before and the one that does now, each with the other. */
-    private static Map<String, String> instead(PlayPlan before, PlayPlan after) {
-        if (!after.rolls() || after.hosts().isEmpty()) {
-            return Map.of();
+    private boolean isApproved(
+            PlayPlan before, PlayPlan after, int number, TaskPlan.HostOutlook now) {
+        TaskPlan saved = before.tasks().get(number);
+        TaskPlan task = after.tasks().get(number);
+        String host = now.host();
+        List<Act> roleActs =
+                task.outlooks().stream()
+                        .flatMap(outlook -> acts(outlook.turns()).stream())
+                        .filter(Act::followsRole)
+                        .toList();
+        List<Act> needed =
+                acts(now.turns()).stream()
+                        .filter(act -> !RoleApproval.covers(before, saved, host, act))
+                        .toList();
+        Predicate<List<PlannedOutcome>> approves =
+                turns -> {
+                    if (!turns.isEmpty()
+                            && turns.stream().allMatch(PlannedOutcome.Later.class::isInstance)) {
+                        return true;
+                    }
+                    // Legacy plans do not mark the acts that follow a role.
+                    List<Act> planned =
+                            acts(turns).stream()
+                                    .filter(act ->
+                                            !act.followsRole()
+                                                    && roleActs.stream()
+                                                            .noneMatch(role ->
+                                                                    ActSignature.sameTarget(
+                                                                            role, act)))
+                                    .toList();
+                    return (isLater(turns) || !isLater(now.turns())) && areSame(planned, needed);
+                };
+        if (saved.on(host).isEmpty()) {
+            // A run_once task goes to the first host of its batch, which may be another one by now.
+            return saved.outlooks().stream().map(TaskPlan.HostOutlook::turns).anyMatch(approves);
         }
-        String then = before.hosts().getLast();
-        String now = after.hosts().getLast();
-        return then.equals(now) ? Map.of() : Map.of(then, now, now, then);
+        if (approves.test(saved.turns(host))) {
+            return true;
+        }
+        List<PlannedOutcome> ofLastHost = RoleApproval.ofLastHost(before, saved);
+        List<PlannedOutcome> ofLastHostNow = RoleApproval.ofLastHost(after, task);
+        return !ofLastHost.isEmpty()
+                && !ofLastHostNow.isEmpty()
+                && (host.equals(after.hosts().getLast())
+                        ? approves.test(ofLastHost)
+                        : !before.hosts().getLast().equals(after.hosts().getLast()));
     }
 
-    private static List<JsonNode> turns(TaskPlan task, String host, PlanJson json) {
-        return task.on(host)
-                .map(o -> o.turns().stream().<JsonNode>map(json::outcome).toList())
-                .orElse(List.of());
+    private static boolean isLater(List<PlannedOutcome> turns) {
+        return turns.stream().anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
-    private static void task(
-            TaskPlan before,
-            TaskPlan after,
-            Map<String, String> instead,
-            PlanJson json,
-            List<String> lines) {
-        for (TaskPlan.HostOutlook outcome : after.outlooks()) {
-            String host = outcome.host();
-            List<JsonNode> current = turns(after, host, json);
-            if (!turns(before, host, json).equals(current)
-                    && !turns(before, instead.getOrDefault(host, host), json).equals(current)) {
-                lines.add(outcome.host() + ": \"" + after.title() + "\" would do something else");
-            }
+    private static List<Act> acts(List<PlannedOutcome> turns) {
+        return turns.stream().flatMap(turn -> turn.changingActs().stream()).toList();
+    }
+
+    private boolean areSame(List<Act> planned, List<Act> needed) {
+        return planned.size() == needed.size()
+                && IntStream.range(0, planned.size())
+                        .allMatch(i -> isSame(planned.get(i), needed.get(i)));
+    }
+
+    private boolean isSame(Act planned, Act needed) {
+        if (legacy) {
+            // Packages and commands did not declare their disruptions then; now they are guarded.
+            return ActSignature.sameTarget(planned, needed)
+                    && planned.difference().equals(needed.difference())
+                    && (planned.disrupts() == needed.disrupts()
+                            || (needed.disrupts() && needed.kind() != Act.Kind.INTERRUPT));
         }
-        if (before.outlooks().size() != after.outlooks().size()) {
-            lines.add("\"" + after.title() + "\" is for other hosts");
-        }
+        return ActSignature.of(planned).equals(ActSignature.of(needed))
+                && planned.place().equals(needed.place())
+                && planned.disrupts() == needed.disrupts();
     }
 }

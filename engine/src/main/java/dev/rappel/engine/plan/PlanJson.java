@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -49,6 +50,20 @@ public final class PlanJson {
                 });
         ArrayNode plays = node.putArray("plays");
         plan.plays().forEach(p -> plays.add(play(p)));
+        if (!plan.legacy()) {
+            ArrayNode identities = node.putArray("identities");
+            plan.identities()
+                    .forEach(i ->
+                            identities
+                                    .addObject()
+                                    .put("host", i.host())
+                                    .put("service", i.identity().service())
+                                    .put("id", i.identity().id())
+                                    .put("serving", i.identity().serving()));
+        }
+        if (!plan.resumed().equals(ResumeState.NONE)) {
+            node.set("resumed", ResumeStateJson.write(plan.resumed(), texts, acts));
+        }
         return node;
     }
 
@@ -174,10 +189,20 @@ public final class PlanJson {
                     each(
                             node.path("files"),
                             f -> new Plan.FileHash(text(f, "path"), text(f, "sha256"))),
-                    each(node.path("plays"), PlanJson::readPlay));
+                    each(node.path("plays"), PlanJson::readPlay),
+                    each(node.path("identities"), PlanJson::readIdentity),
+                    ResumeStateJson.read(node.path("resumed")),
+                    !node.has("identities"));
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("a time in the plan cannot be read", e);
         }
+    }
+
+    private static HostIdentity readIdentity(JsonNode node) {
+        return new HostIdentity(
+                text(node, "host"),
+                new ServiceIdentity(
+                        text(node, "service"), text(node, "id"), node.path("serving").asBoolean()));
     }
 
     private static PlanRequest readAsked(JsonNode node) {

@@ -92,6 +92,23 @@ record PlannedCallResult(
         S state;
         Change<S> change;
         try {
+            Optional<CallResolution.Ready.Recalled<A, S>> recalled =
+                    ready.recall(
+                            before.here(),
+                            call ->
+                                    module.predict(
+                                            HostObserver.at(host, module.observe(call)),
+                                            call,
+                                            before.here()));
+            if (recalled.isPresent() && !(changed && module.seesAnything(ready.call()))) {
+                return same(
+                        module,
+                        recalled.get().state(),
+                        recalled.get().ready(),
+                        task,
+                        names,
+                        before.changes());
+            }
             ObservationMethod<S> look = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, look), ready.call(), before.here());
             change = module.diff(state, ready.call());

@@ -64,4 +64,16 @@ public sealed interface PlannedOutcome {
         return this instanceof Later
                 || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(REST));
     }
+
+    /** Whether a run changes something here, or may turn out to. */
+    default boolean mayChange() {
+        return changes() || this instanceof Later;
+    }
+
+    /** The planned acts that modify the host. */
+    default List<Act> changingActs() {
+        return this instanceof Acts planned
+                ? planned.acts().stream().filter(act -> act.kind().changes()).toList()
+                : List.of();
+    }
 }

@@ -52,7 +52,7 @@ public final class RegisteredResultBuilder {
     }
 
     /** The variables that a task of a module such as set_fact sets. */
-    static List<String> setBy(Task task) {
+    public static List<String> setBy(Task task) {
         return task.module().anyName().isEmpty()
                 ? List.of()
                 : task.arguments().sequencedKeySet().stream()

@@ -69,4 +69,9 @@ public record TaskPlan(
     TaskPlan withOutlooks(List<HostOutlook> others) {
         return new TaskPlan(number, title, module, where, follows, changedEarlier, others);
     }
+
+    /** The outcomes on a host; none if the task was not planned there. */
+    public List<PlannedOutcome> turns(String host) {
+        return on(host).map(HostOutlook::turns).orElse(List.of());
+    }
 }

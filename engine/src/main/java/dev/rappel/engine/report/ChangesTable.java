@@ -1,5 +1,6 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.module.Act;

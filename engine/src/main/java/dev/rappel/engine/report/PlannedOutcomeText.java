@@ -1,5 +1,6 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.TerminalCapabilities.Ink;

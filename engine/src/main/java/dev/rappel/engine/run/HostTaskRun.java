@@ -132,6 +132,11 @@ final class HostTaskRun {
         TimeSource.Stopwatch watch = context.time().stopwatch();
         context.tell(new Event.TaskStarted(context.now(), place));
         context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
+        try {
+            new HostPrecheck(context, play, plan, parts, host).before(place);
+        } catch (Failure drifted) {
+            return failed(place, drifted, watch);
+        }
         return switch (prepared) {
             case CallResolution.Skipped(String condition) -> {
                 results.add(RegisteredResultBuilder.skipped());
@@ -228,14 +233,14 @@ final class HostTaskRun {
                                 return true;
                             });
             if (begins.prepare(seen()) instanceof CallResolution.Ready<?, ?> again) {
-                ready = again;
+                ready = again.withoutFinished();
             }
         }
     }
 
     private <A extends Record, S> AttemptResult attempt(
             Event.TaskPlace place, CallResolution.Ready<A, S> ready) throws InterruptedException {
-        PlannedActs foreseen =
+        PlannedActs plannedActs =
                 PlannedActs.of(
                         plan, number, host.name(), place.turn(), task.delegateTo().isPresent());
         try (HostAliases.Hold _ = context.machines().take(ready.on())) {
@@ -244,7 +249,8 @@ final class HostTaskRun {
                             parts,
                             place,
                             ready,
-                            foreseen,
+                            plannedActs,
+                            task.register().filter(play.names().secrets()::contains).isPresent(),
                             new PlayGuardTasks(context, parts, play, place),
                             new TaskGuards(guards, interruptions, task, place))
                     .attempt();

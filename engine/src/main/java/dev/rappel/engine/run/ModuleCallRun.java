@@ -8,6 +8,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.ActSignature;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
@@ -37,7 +38,8 @@ final class ModuleCallRun<A extends Record, S> {
     private final Event.TaskPlace place;
     private final CallResolution.Ready<A, S> ready;
     private final Module<A, S> module;
-    private final PlannedActs foreseen;
+    private final PlannedActs plannedActs;
+    private final boolean secretResult;
     private final GuardCheck guarding;
     private final PlayGuardTasks guard;
     private final TaskGuards services;
@@ -51,7 +53,8 @@ final class ModuleCallRun<A extends Record, S> {
             HostPartitions parts,
             Event.TaskPlace place,
             CallResolution.Ready<A, S> ready,
-            PlannedActs foreseen,
+            PlannedActs plannedActs,
+            boolean secretResult,
             PlayGuardTasks guard,
             TaskGuards services) {
         this.guard = guard;
@@ -61,8 +64,9 @@ final class ModuleCallRun<A extends Record, S> {
         this.place = place;
         this.ready = ready;
         this.module = ready.module();
-        this.foreseen = foreseen;
-        this.alone = !foreseen.isShared();
+        this.plannedActs = plannedActs;
+        this.secretResult = secretResult;
+        this.alone = !plannedActs.isShared();
         this.guarding = new GuardCheck(services, ready);
         this.call = ready.call();
     }
@@ -70,13 +74,32 @@ final class ModuleCallRun<A extends Record, S> {
     AttemptResult attempt() throws InterruptedException {
         S state;
         try {
+            Optional<CallResolution.Ready.Recalled<A, S>> recalled =
+                    ready.finished().isEmpty()
+                            ? Optional.empty()
+                            : ready.recall(
+                                    context.changes().done(ready.on()).stream()
+                                            .flatMap(change -> change.acts().stream())
+                                            .toList(),
+                                    done ->
+                                            again(() ->
+                                                    context.stop()
+                                                            .breakable(() ->
+                                                                    HostObserver.at(
+                                                                            this::host,
+                                                                            module.observe(
+                                                                                    done)))));
+            if (recalled.isPresent()) {
+                call = recalled.get().ready().call();
+                return well(recalled.get().state());
+            }
             state = look();
         } catch (Failure failure) {
             return new AttemptResult.Failed(failure, failure.kind() != Failure.Kind.UNREACHABLE);
         }
         return switch (module.diff(state, call)) {
             case Change.None<S>() -> {
-                if ((foreseen.isShared() || context.machines().hasSeveralNames(ready.on()))
+                if ((plannedActs.isShared() || context.machines().hasSeveralNames(ready.on()))
                         && own.isEmpty()) {
                     context.changes().found(place.host(), ready);
                 }
@@ -159,12 +182,12 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private AttemptResult change(S before, Change.Some<S> some) throws InterruptedException {
-        List<Act> strange =
-                context.changes().mayBeDifferent(ready.on())
-                        ? List.of()
-                        : foreseen.unforeseen(some.acts(), context.state().isChanged());
-        if (!strange.isEmpty()) {
-            return new AttemptResult.Failed(unforeseen(strange), false);
+        List<Act> unapproved =
+                plannedActs.unapproved(some.acts(), ready.on(), context.changes().done(ready.on()));
+        if (!unapproved.isEmpty()) {
+            return new AttemptResult.Failed(
+                    plannedActs.refusal(ready.title(), unapproved, context.state().isChanged()),
+                    false);
         }
         try {
             if (!guarding.requestTurn(some.acts())) {
@@ -188,7 +211,7 @@ final class ModuleCallRun<A extends Record, S> {
                         undo));
         for (int i = 0; i < some.acts().size(); i++) {
             context.stop().check();
-            Optional<AttemptResult> failed = act(i, some.acts().get(i), begun);
+            Optional<AttemptResult> failed = act(i, some.acts(), begun);
             if (failed.isPresent()) {
                 return failed.get();
             }
@@ -202,16 +225,14 @@ final class ModuleCallRun<A extends Record, S> {
         return proved;
     }
 
-    private Failure unforeseen(List<Act> strange) {
-        boolean touched = context.state().isChanged();
-        return Failure.of(
-                        touched ? Failure.Kind.FAILED : Failure.Kind.STALE,
-                        ready.title() + " would do something that is not in the plan")
-                .why(strange.stream().map(foreseen::why).reduce((a, b) -> a + "; " + b).orElse(""))
-                .help(
-                        touched
-                                ? "check what has changed on the host, then plan again"
-                                : "plan again and look at what is different");
+    /** The result of a task that registers a secret is not masked yet, so it is withheld. */
+    private Event.Receipt receipt() {
+        Value.Fields done = call.done().orElseGet(ModuleCall::nothing);
+        SequencedMap<String, Value> fields = new LinkedHashMap<>(done.fields());
+        if (secretResult) {
+            fields.replaceAll((_, value) -> new Value.Secret(value));
+        }
+        return new Event.Receipt(ready.arguments().get(), new Value.Fields(fields));
     }
 
     /** Whether the host is not as it was before these acts. */
@@ -232,7 +253,11 @@ final class ModuleCallRun<A extends Record, S> {
                                     && planned.stream()
                                             .allMatch(p ->
                                                     fresh.stream()
-                                                            .anyMatch(f -> PlannedActs.same(p, f)))
+                                                            .anyMatch(f ->
+                                                                    ActSignature.of(p)
+                                                                            .equals(
+                                                                                    ActSignature.of(
+                                                                                            f))))
                             ? Optional.empty()
                             : Optional.of(
                                     "the task would now do something else: "
@@ -242,8 +267,9 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     /** Empty when it was done. */
-    private Optional<AttemptResult> act(int number, Act act, StartedChange begun)
+    private Optional<AttemptResult> act(int number, List<Act> acts, StartedChange begun)
             throws InterruptedException {
+        Act act = acts.get(number);
         boolean changes = act.kind().changes();
         TimeSource.Stopwatch watch = context.time().stopwatch();
         try {
@@ -271,7 +297,20 @@ final class ModuleCallRun<A extends Record, S> {
             }
         }
         changed |= changes;
-        Event ended = new Event.ActEnded(context.now(), place, number, act, false, watch.elapsed());
+        boolean last =
+                changes
+                        && acts.stream()
+                                .skip(number + 1L)
+                                .noneMatch(later -> later.kind().changes());
+        Event ended =
+                new Event.ActEnded(
+                        context.now(),
+                        place,
+                        number,
+                        act,
+                        false,
+                        watch.elapsed(),
+                        last ? Optional.of(receipt()) : Optional.empty());
         if (!changes) {
             context.tell(ended);
             return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.CallResolution;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,12 +143,10 @@ final class StartedChanges {
         page(host).begun.clear();
     }
 
-    /**
-     * Whether something was done on this host in this run, for whichever host, that may have
-     * changed more there than any plan could foresee; or anything under another one of its names,
-     * as the plan looks at each name by itself.
-     */
-    synchronized boolean mayBeDifferent(String on) {
-        return done(on).stream().anyMatch(b -> !b.on().equals(on) || b.changesAnything());
+    /** Whether this run has started a change that cannot be rolled back, on any host. */
+    synchronized boolean anyIrreversible() {
+        return byMachine.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(change -> change.undo() instanceof Undo.Impossible);
     }
 }

@@ -368,7 +368,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_only_the_last_host_does_may_be_done_by_another_one_that_is_last_now()
+    void a_change_approved_for_the_last_host_is_not_approved_for_one_that_is_last_now()
             throws Exception {
         String rolling =
                 """
@@ -394,7 +394,7 @@ final class PlannerTest {
                         List.of("h1", "h3", "h2"),
                         play.tasks());
         now = new Plan(now.id(), now.made(), now.asked(), now.files(), List.of(turned));
-        assertThat(PlanDifference.of(before, now, secrets)).isEmpty();
+        assertThat(PlanDifference.of(before, now, secrets)).hasSize(2);
     }
 
     @Test

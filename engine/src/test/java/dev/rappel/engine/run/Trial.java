@@ -13,8 +13,11 @@ import dev.rappel.engine.inventory.InventoryReader;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.EarlierChange;
+import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.playbook.Playbook;
 import dev.rappel.engine.playbook.PlaybookContext;
 import dev.rappel.engine.playbook.PlaybookReader;
@@ -50,13 +53,15 @@ final class Trial {
     final List<Duration> pauses = new ArrayList<>();
     final List<String> questions = Collections.synchronizedList(new ArrayList<>());
     final Path journal;
-    Modules modules = KeepModule.ALL;
     EventListener listener = events::add;
     Optional<String> answer = Optional.empty();
     Runnable afterPlan = () -> {};
 
     /** What the run that is resumed has changed. */
     Set<EarlierChange> earlier = Set.of();
+
+    ResumeState resumed = ResumeState.NONE;
+    Modules modules = KeepModule.ALL;
 
     Runnable onPause = () -> {};
     volatile Duration jump = Duration.ZERO;
@@ -114,7 +119,7 @@ final class Trial {
         Inventory inventory =
                 InventoryReader.read(new SourceText("hosts.ini", INVENTORY), problems);
         Playbook read =
-                new PlaybookReader(PlaybookContext.of(KeepModule.ALL).with(inventory), problems)
+                new PlaybookReader(PlaybookContext.of(modules).with(inventory), problems)
                         .read(new SourceText("p.yml", playbook), Path.of("p.yml"));
         assertThat(problems.hasErrors()).as("%s", problems.sorted()).isFalse();
         Map<String, ConnectionSettings> connections =
@@ -126,8 +131,10 @@ final class Trial {
                                                 ConnectionSettings.of(
                                                         h, inventory.vars(h), problems)));
         CallResolver calls =
-                new CallResolver(modules, connections, false, secrets, List.of(read), earlier);
+                new CallResolver(
+                        modules, connections, false, secrets, List.of(read), earlier, resumed);
         Session session = new Session(inventory, calls, hosts, 4);
+        List<PlayPlan> plays = session.plan(List.of(read)).plays();
         Plan plan =
                 new Plan(
                         "7K3",
@@ -141,7 +148,10 @@ final class Trial {
                                 List.of(),
                                 false),
                         List.of(),
-                        session.plan(List.of(read)).plays());
+                        plays,
+                        new IdentityProbe(inventory, calls, hosts).of(plays, 4),
+                        calls.resumeState(),
+                        false);
         plans.add(plan);
         hosts.forgetCounters();
         afterPlan.run();

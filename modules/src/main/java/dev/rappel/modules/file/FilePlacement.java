@@ -8,8 +8,10 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.CommandLineSplitter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -84,11 +86,33 @@ record FilePlacement(
                                 same
                                         ? List.of(PathChangeSteps.rights(dest, after))
                                         : steps(state, after))
-                        .having(effects(same, promised));
+                        .having(effects(same, promised))
+                        .detailing(details(state.at(), after));
         return new Change.Some<>(
                 List.of(state.placed(act)),
                 state.at(promised),
                 content.sha256().isEmpty() ? Set.of("sha256") : Set.of());
+    }
+
+    /** What is approved besides the difference. A short secret could be guessed from its hash. */
+    private Map<String, String> details(PathEntry before, PathEntry.Owned after) {
+        Map<String, String> details = new HashMap<>();
+        boolean hashed = !isSecret(before) && !isWanted(before);
+        details.put("rights", ownership(after));
+        if (hashed) {
+            details.put("sha256", content.sha256());
+        }
+        if (before instanceof PathEntry.Plain plain) {
+            details.put("rights_before", ownership(plain.owned()));
+            if (hashed && difference(before).isEmpty()) {
+                details.put("sha256_before", plain.sha256().orElse(""));
+            }
+        }
+        return details;
+    }
+
+    private static String ownership(PathEntry.Owned owned) {
+        return owned.user() + ":" + owned.group() + " " + PathChangeSteps.octal(owned);
     }
 
     private boolean stays(PathState state) {

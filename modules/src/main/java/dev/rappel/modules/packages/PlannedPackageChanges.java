@@ -3,6 +3,8 @@ package dev.rappel.modules.packages;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Effect;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Packages change: the host may need a reboot afterwards, and services a restart. */
 public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implements Effect {
@@ -23,5 +25,15 @@ public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implement
     List<String> lines() {
         boolean alike = kind() != Act.Kind.CHANGE;
         return changes.stream().map(change -> alike ? change.plain() : change.text()).toList();
+    }
+
+    @Override
+    public Map<String, String> details() {
+        return changes.stream()
+                .collect(
+                        Collectors.toMap(
+                                PackagePlan.Changed::name,
+                                change -> change.before() + " " + change.after(),
+                                (one, other) -> one + ", " + other));
     }
 }

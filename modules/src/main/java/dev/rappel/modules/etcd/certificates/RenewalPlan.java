@@ -21,23 +21,40 @@ record RenewalPlan(
 
     /**
      * @param drop whether the old authority may go when nobody needs it any more
+     * @param resumed the step of the run that is resumed, which goes no further than that
      */
-    static RenewalPlan of(List<RenewedMember> members, boolean drop, Instant now) throws Failure {
+    static RenewalPlan of(
+            List<RenewedMember> members, boolean drop, Optional<RenewalStep> resumed, Instant now)
+            throws Failure {
         boolean old = any(members, RenewalStep.DROP);
-        RenewalStep step;
-        if (any(members, RenewalStep.TRUST)
-                || members.stream().anyMatch(m -> m.now().waitsForRestart())) {
-            step = RenewalStep.TRUST;
-        } else if (any(members, RenewalStep.CERTIFICATES)) {
-            step = RenewalStep.CERTIFICATES;
-        } else {
-            step = old && drop ? RenewalStep.DROP : RenewalStep.NONE;
-        }
+        RenewalStep needed =
+                needed(members, drop, old || resumed.equals(Optional.of(RenewalStep.DROP)));
+        RenewalStep step = resumed.filter(earlier -> earlier.compareTo(needed) < 0).orElse(needed);
         return new RenewalPlan(
                 step,
                 old && step != RenewalStep.DROP,
                 isWorking(members, now),
                 NewCertificateCheck.problems(members, step, now));
+    }
+
+    /**
+     * The first step that has work left.
+     *
+     * @param dropping whether the old CA is still trusted, or its removal was interrupted
+     */
+    private static RenewalStep needed(List<RenewedMember> members, boolean drop, boolean dropping)
+            throws Failure {
+        if (any(members, RenewalStep.TRUST)) {
+            return RenewalStep.TRUST;
+        }
+        boolean certificates = any(members, RenewalStep.CERTIFICATES);
+        if (drop && dropping && !certificates) {
+            return RenewalStep.DROP;
+        }
+        if (members.stream().anyMatch(m -> m.now().waitsForRestart())) {
+            return RenewalStep.TRUST;
+        }
+        return certificates ? RenewalStep.CERTIFICATES : RenewalStep.NONE;
     }
 
     /** The same with these problems. */

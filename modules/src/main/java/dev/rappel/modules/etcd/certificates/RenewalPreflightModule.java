@@ -85,6 +85,11 @@ public final class RenewalPreflightModule
         return new ObservationMethod.Direct<>(host -> new State(look(host, call)));
     }
 
+    @Override
+    public boolean choosesPhase() {
+        return true;
+    }
+
     private RenewalPlan look(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections =
@@ -102,7 +107,11 @@ public final class RenewalPreflightModule
                                         MemberTlsFiles.on(h, discovery, connections.of(h).unit()),
                                         folder));
         RenewalPlan renewal =
-                RenewalPlan.of(members, call.args().dropOldAuthority(), Instant.now());
+                RenewalPlan.of(
+                        members,
+                        call.args().dropOldAuthority(),
+                        call.resumedText("step").map(RenewalStep::of),
+                        Instant.now());
         List<ClusterProblem> problems = new ArrayList<>(renewal.problems());
         for (int i = 0; i < members.size(); i++) {
             OwnAccessCheck.problem(

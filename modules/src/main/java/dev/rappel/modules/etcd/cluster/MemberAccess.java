@@ -1,12 +1,17 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ServiceClient;
+import dev.rappel.engine.module.ServiceIdentity;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -59,7 +64,7 @@ public record MemberAccess(
                 Optional<String> user,
         @Doc("The password of `user`.") @DefaultFromVariable("etcd_auth_password")
                 Optional<Value.Secret> password)
-        implements MemberAccessByHost {
+        implements MemberAccessByHost, ServiceClient {
     /** The variable that names the unit, for modules that need no more than that. */
     public static final String UNIT_VARIABLE = "etcd_unit";
 
@@ -102,5 +107,14 @@ public record MemberAccess(
         return user.map(name ->
                 new EtcdCredentials(
                         name, password.orElseGet(() -> new Value.Secret(new Value.Text("")))));
+    }
+
+    @Override
+    public ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, this)) {
+            MemberStatus status = rpc.status();
+            return new ServiceIdentity(
+                    "etcd", MemberStatus.hex(status.cluster()), status.leader() != 0);
+        }
     }
 }

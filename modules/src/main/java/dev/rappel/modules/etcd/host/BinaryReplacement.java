@@ -124,27 +124,39 @@ final class BinaryReplacement implements ProgramReplacement {
         String before = old.version().map(VersionNumber::written).orElse("unknown version");
         String ready = state.kept() ? old.beside(state.version()) : folder(state) + "/" + name;
         String difference = before + " → " + state.version();
+        Map<String, String> versions =
+                Map.of(
+                        "from",
+                        old.version().map(VersionNumber::written).orElse(""),
+                        "to",
+                        state.version());
         Optional<VersionLink> turned = turned(old, state.version());
         if (turned.isPresent()) {
             return Act.quiet(
-                    Act.Kind.CHANGE,
-                    old.path(),
-                    difference + "; " + turned.get().path() + " leads to " + turned.get().leads(),
-                    MemberScripts.run(
-                            "place.sh",
-                            DEADLINE,
+                            Act.Kind.CHANGE,
                             old.path(),
-                            ready,
-                            kept(old),
-                            turned.get().path(),
-                            turned.get().leads()),
-                    lead(turned.get()));
+                            difference
+                                    + "; "
+                                    + turned.get().path()
+                                    + " leads to "
+                                    + turned.get().leads(),
+                            MemberScripts.run(
+                                    "place.sh",
+                                    DEADLINE,
+                                    old.path(),
+                                    ready,
+                                    kept(old),
+                                    turned.get().path(),
+                                    turned.get().leads()),
+                            lead(turned.get()))
+                    .detailing(versions);
         }
         return Act.quiet(
-                Act.Kind.CHANGE,
-                old.path(),
-                difference + (name.equals("etcd") ? misnamed(state, before) : ""),
-                MemberScripts.run("activate.sh", DEADLINE, old.path(), ready, kept(old)));
+                        Act.Kind.CHANGE,
+                        old.path(),
+                        difference + (name.equals("etcd") ? misnamed(state, before) : ""),
+                        MemberScripts.run("activate.sh", DEADLINE, old.path(), ready, kept(old)))
+                .detailing(versions);
     }
 
     @Override

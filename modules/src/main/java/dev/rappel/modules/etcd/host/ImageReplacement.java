@@ -79,10 +79,11 @@ final class ImageReplacement implements ProgramReplacement {
         DiscoveredMember member = state.member();
         String image = image(state);
         return Act.quiet(
-                Act.Kind.CHANGE,
-                installed(member),
-                "→ " + image + " in " + member.property("Manifest"),
-                write(member, image).toArray(Step[]::new));
+                        Act.Kind.CHANGE,
+                        installed(member),
+                        "→ " + image + " in " + member.property("Manifest"),
+                        write(member, image).toArray(Step[]::new))
+                .detailing(Map.of("image", image));
     }
 
     /** The wanted one, or the one of before that is still there. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -25,5 +26,11 @@ record PlannedMemberStart(
         implements Effect {
     static PlannedMemberStart of(Act act) {
         return act.effects(PlannedMemberStart.class).findFirst().orElseThrow();
+    }
+
+    /** The script's parameters are timeouts and versions that a plan does not predict. */
+    @Override
+    public Map<String, String> details() {
+        return Map.of("action", "start");
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.leadership;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
@@ -45,7 +46,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                         SUBJECT,
                         "handed to another voter"
                                 + wanted.map(v -> ", best one of " + v).orElse(""))
-                .having(List.of(new Transfer()));
+                .having(List.of(new Transfer(), Approval.FOLLOWS_ROLE));
     }
 
     /** Whether an act is one of these. */

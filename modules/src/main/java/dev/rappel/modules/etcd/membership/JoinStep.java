@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.modules.ScriptFactory;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The parts of a join that scripts on the new host cannot do. */
@@ -20,6 +21,11 @@ sealed interface JoinStep extends Effect {
 
     /** The cluster gets to know of the member, which has no vote yet. */
     record Add(List<String> peerUrls) implements JoinStep {
+        @Override
+        public Map<String, String> details() {
+            return Map.of("add", String.join(",", peerUrls));
+        }
+
         static Act act(String name, List<String> peerUrls) {
             return Act.quiet(
                             Act.Kind.CHANGE,
@@ -48,6 +54,11 @@ sealed interface JoinStep extends Effect {
 
     /** The member gets a vote once it has all data. */
     record Promote(List<String> peerUrls) implements JoinStep {
+        @Override
+        public Map<String, String> details() {
+            return Map.of("promote", String.join(",", peerUrls));
+        }
+
         static Act act(String name, List<String> peerUrls) {
             return Act.quiet(Act.Kind.CHANGE, CLUSTER, name + " has a vote once it has all data")
                     .having(List.of(new Promote(peerUrls)));

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Step;
@@ -325,12 +326,14 @@ final class NewMemberSetup {
                         ? "from " + local
                         : "as on " + source.name();
         return new Act(
-                Act.Kind.CREATE,
-                path,
-                file.changed() ? from + ", with names and addresses of its own" : from,
-                file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
-                false,
-                List.of(put));
+                        Act.Kind.CREATE,
+                        path,
+                        file.changed() ? from + ", with names and addresses of its own" : from,
+                        file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
+                        false,
+                        List.of(put))
+                // The member list in it includes the hosts that join before this one.
+                .having(file.changed() ? List.of(Approval.CONTENT_KNOWN_LATER) : List.of());
     }
 
     private Act program(DiscoveredMember.Program program) {

@@ -2,10 +2,17 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.Map;
 
 /** A member is removed from its cluster for good. */
 record PlannedMemberRemoval(long member) implements Effect {
     static PlannedMemberRemoval of(Act act) {
         return act.effects(PlannedMemberRemoval.class).findFirst().orElseThrow();
+    }
+
+    @Override
+    public Map<String, String> details() {
+        return Map.of("member", MemberStatus.hex(member));
     }
 }

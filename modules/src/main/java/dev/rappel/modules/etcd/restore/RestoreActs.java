@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
@@ -45,12 +46,17 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, FileContent.Lo
 
     Act stop() {
         return new Act(
-                Act.Kind.INTERRUPT,
-                member.unit(),
-                "stop" + DependentUnits.words(member.dependents()),
-                Optional.empty(),
-                true,
-                List.of(service("stop")));
+                        Act.Kind.INTERRUPT,
+                        member.unit(),
+                        "stop" + DependentUnits.words(member.dependents()),
+                        Optional.empty(),
+                        true,
+                        List.of(service("stop")))
+                .declaring(
+                        List.of(
+                                new Disruption(
+                                        new Disruption.Unit(member.unit()),
+                                        Disruption.Extent.OUTAGE)));
     }
 
     Act replace() {

@@ -102,6 +102,11 @@ public final class RestorePreflightModule
         return new ObservationMethod.Direct<>(host -> look(host, call));
     }
 
+    @Override
+    public boolean choosesPhase() {
+        return true;
+    }
+
     private State look(HostAccess host, ModuleCall<RestorePreflightArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections =
@@ -125,7 +130,12 @@ public final class RestorePreflightModule
                         quorum.stream().anyMatch(QuorumProbe::serves),
                         call.args().whileServing(),
                         Instant.now());
-        return new State(cluster, QuorumProbe.inconclusive(quorum));
+        return new State(
+                call.resumedText("token")
+                        .map(RestoreToken::new)
+                        .map(cluster::resuming)
+                        .orElse(cluster),
+                QuorumProbe.inconclusive(quorum));
     }
 
     @Override
@@ -134,7 +144,10 @@ public final class RestorePreflightModule
         if (cluster.isDone() || call.done().isPresent()) {
             return new Change.None<>();
         }
-        List<ClusterProblem> problems = cluster.problems();
+        List<ClusterProblem> problems = new ArrayList<>(cluster.problems());
+        if (call.resumed().isPresent()) {
+            problems.addAll(cluster.resumeProblems());
+        }
         if (!problems.isEmpty()) {
             return new Change.Blocked<>(
                     ClusterProblem.seen(problems), ClusterProblem.help(problems));

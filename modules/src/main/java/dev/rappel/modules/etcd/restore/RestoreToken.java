@@ -28,6 +28,15 @@ record RestoreToken(String text) {
         return text.startsWith(origin(snapshot, members));
     }
 
+    /** Whether this token was generated after the other one. */
+    boolean isNewerThan(RestoreToken other) {
+        return stamp().compareTo(other.stamp()) > 0;
+    }
+
+    private String stamp() {
+        return text.substring(text.lastIndexOf('-') + 1);
+    }
+
     private static String origin(String snapshot, String members) {
         String both = snapshot + " " + members;
         String hash = Sha256.of(both.getBytes(StandardCharsets.UTF_8));

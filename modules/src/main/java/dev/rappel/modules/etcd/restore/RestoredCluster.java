@@ -68,6 +68,41 @@ record RestoredCluster(
         return members.stream().map(MemberToRestore::inCluster).collect(Collectors.joining(","));
     }
 
+    /**
+     * Continues the restore with this token, however far it got, if it is of the same snapshot and
+     * members.
+     */
+    RestoredCluster resuming(RestoreToken earlier) {
+        return earlier.isOf(snapshot.sha256(), initialCluster())
+                ? new RestoredCluster(snapshot, bytes, members, serves, earlier)
+                : this;
+    }
+
+    /** The reasons why an interrupted restore cannot be continued without losing writes. */
+    List<ClusterProblem> resumeProblems() {
+        boolean started =
+                members.stream().anyMatch(m -> m.isRestored(token.text()) && m.wasStarted());
+        List<ClusterProblem> found = new ArrayList<>();
+        for (MemberToRestore member : members) {
+            if (member.token().filter(other -> other.isNewerThan(token)).isPresent()) {
+                found.add(
+                        new ClusterProblem(
+                                member.host(),
+                                "it has the data of a later restore",
+                                "resume that run instead; rappel status lists the runs"));
+            } else if (started
+                    && !member.isRestored(token.text())
+                    && !member.isPrepared(token.text())) {
+                found.add(
+                        new ClusterProblem(
+                                member.host(),
+                                "the restored cluster has started, and this member has lost its copy of the data",
+                                "if the cluster serves, replace the member with etcd-replace-member.yml; otherwise run etcd-restore.yml again"));
+            }
+        }
+        return found;
+    }
+
     String initialCluster() {
         return initialCluster(members);
     }

@@ -133,6 +133,12 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                 Set.of("path", "sha256", "size", "revision"));
     }
 
+    /** The data, and even the version, may have changed since the interrupted run. */
+    @Override
+    public boolean repeatsOnResume() {
+        return true;
+    }
+
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<SnapshotArguments> call, Act act)
             throws Failure, InterruptedException {

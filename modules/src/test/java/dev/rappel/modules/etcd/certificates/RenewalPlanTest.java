@@ -17,12 +17,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members a and b, whose certificates for each other are renewed. */
 final class RenewalPlanTest {
+    private Optional<RenewalStep> resumed = Optional.empty();
+
     private static final Duration LONG = Duration.ofDays(300);
 
     @TempDir Path folder;
@@ -55,6 +58,21 @@ final class RenewalPlanTest {
         assertThat(renewal.problems()).isEmpty();
         assertThat(renewal.step()).isEqualTo(RenewalStep.CERTIFICATES);
         assertThat(renewal.next()).isEmpty();
+    }
+
+    @Test
+    void a_resumed_run_stays_in_its_step() throws Exception {
+        give("a", good(old, "a"));
+        give("b", good(old, "b"));
+        resumed = Optional.of(RenewalStep.TRUST);
+        assertThat(renewal(false).step()).isEqualTo(RenewalStep.TRUST);
+        resumed = Optional.of(RenewalStep.DROP);
+        assertThat(renewal(true).step())
+                .as("an earlier step has work left")
+                .isEqualTo(RenewalStep.CERTIFICATES);
+        give("a", a);
+        give("b", b);
+        assertThat(renewal(true).step()).isEqualTo(RenewalStep.DROP);
     }
 
     @Test
@@ -157,7 +175,8 @@ final class RenewalPlanTest {
     }
 
     private RenewalPlan renewal(boolean drop) throws Exception {
-        return RenewalPlan.of(List.of(member("a", a), member("b", b)), drop, Instant.now());
+        return RenewalPlan.of(
+                List.of(member("a", a), member("b", b)), drop, resumed, Instant.now());
     }
 
     private void give(String host, Identity identity) throws Exception {

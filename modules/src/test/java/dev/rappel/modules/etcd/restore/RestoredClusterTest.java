@@ -42,6 +42,32 @@ final class RestoredClusterTest {
     }
 
     @Test
+    void a_resumed_restore_keeps_its_token_even_while_serving() {
+        RestoredCluster resumed = resumed(started(a), started(b), started(c));
+        assertThat(resumed.token().text()).isEqualTo(first);
+        assertThat(resumed.resumeProblems()).isEmpty();
+    }
+
+    @Test
+    void a_resumed_restore_is_blocked_instead_of_starting_over() {
+        assertThat(resumed(started(a), started(b), c).resumeProblems())
+                .singleElement()
+                .extracting(ClusterProblem::seen)
+                .asString()
+                .contains("lost its copy");
+        assertThat(resumed(a.restored("restored-ab-20270101T000000Z"), b, c).resumeProblems())
+                .singleElement()
+                .extracting(ClusterProblem::seen)
+                .asString()
+                .contains("later restore");
+    }
+
+    private RestoredCluster resumed(MemberToRestore... members) {
+        return RestoredCluster.of(SNAPSHOT, 4128, List.of(members), true, true, NOW.plusSeconds(60))
+                .resuming(new RestoreToken(first));
+    }
+
+    @Test
     void a_finished_one_is_left_as_it_is() {
         assertThat(later(true, started(a), started(b), started(c))).isEqualTo(first);
     }

@@ -1,4 +1,4 @@
-package dev.rappel.engine.report;
+package dev.rappel.engine.text;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.List;
  * with a few lines around each change. The shortest one by Myers' algorithm (An O(ND) Difference
  * Algorithm, 1986); texts that have very little in common are shown as one block.
  */
-final class UnifiedDiff {
+public final class UnifiedDiff {
     private static final int CONTEXT = 3;
 
     /** Above so many edits the shortest difference costs too much and helps nobody. */
@@ -23,7 +23,7 @@ final class UnifiedDiff {
     private UnifiedDiff() {}
 
     /** Lines with their marks, hunks headed by {@code @@ -1,4 +1,5 @@}; empty for equal texts. */
-    static List<String> of(String before, String after) {
+    public static List<String> of(String before, String after) {
         if (before.equals(after)) {
             return List.of();
         }

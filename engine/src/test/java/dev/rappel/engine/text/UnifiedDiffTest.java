@@ -1,4 +1,4 @@
-package dev.rappel.engine.report;
+package dev.rappel.engine.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,113 @@
+package dev.rappel.engine.event;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.FinishedChange;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.ResumeState;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Derives from a journal what a resumed run must know.
+ *
+ * <p>A change is finished once its last modifying act has ended. One that was only started is not:
+ * its module observes the host and decides.
+ */
+final class ResumeStateReader {
+    private final Plan plan;
+    private final List<FinishedChange> finished;
+    private final List<ResumeState.TaskResult> results;
+
+    /** The modifying acts that have ended in changes that are not finished yet. */
+    private final Map<Event.TaskPlace, List<Act>> ended = new HashMap<>();
+
+    private ResumeStateReader(Plan plan) {
+        this.plan = plan;
+        this.finished = new ArrayList<>(plan.resumed().finished());
+        this.results = new ArrayList<>(plan.resumed().results());
+    }
+
+    static ResumeState read(Plan plan, List<Event> events) {
+        ResumeStateReader reader = new ResumeStateReader(plan);
+        events.forEach(reader::apply);
+        return new ResumeState(reader.finished, reader.results);
+    }
+
+    private void apply(Event event) {
+        switch (event) {
+            case Event.ActStarted started
+                    when started.act().kind().changes() && !started.remedy() ->
+                    start(started.place(), started.act());
+            case Event.ActEnded end when end.act().kind().changes() && !end.remedy() -> {
+                ended.computeIfAbsent(end.place(), _ -> new ArrayList<>()).add(end.act());
+                end.receipt()
+                        .ifPresent(receipt ->
+                                finish(
+                                        end.place(),
+                                        Optional.of(receipt.arguments()),
+                                        receipt.done()));
+            }
+            case Event.ResultKnown known -> {
+                // Older journals have no receipts; a module's result contains what its acts
+                // returned.
+                if (ended.containsKey(known.place())) {
+                    finish(known.place(), Optional.empty(), known.result());
+                }
+                record(known.place(), known.result());
+            }
+            // Later changes were made on top of what is rolled back, so they are needed again too.
+            case Event.UndoStepStarted undo ->
+                    finished.removeIf(change ->
+                            change.host().equals(undo.place().host())
+                                    && change.play() == undo.place().play()
+                                    && compare(change, undo.place()) >= 0);
+            default -> {}
+        }
+    }
+
+    private void start(Event.TaskPlace place, Act act) {
+        finished.removeIf(change ->
+                change.host().equals(place.host())
+                        && compare(change, place) == 0
+                        && change.title().equals(place.title()));
+        finished.replaceAll(change ->
+                change.host().equals(place.host()) && compare(change, place) < 0
+                        ? change.followedBy(act)
+                        : change);
+    }
+
+    private void finish(Event.TaskPlace place, Optional<String> arguments, Value.Fields done) {
+        List<Act> acts = Objects.requireNonNull(ended.remove(place));
+        finished.add(
+                new FinishedChange(
+                        place.host(),
+                        place.play(),
+                        place.task(),
+                        place.turn(),
+                        place.title(),
+                        arguments,
+                        acts,
+                        done,
+                        false));
+    }
+
+    private void record(Event.TaskPlace place, Value.Fields result) {
+        String module = plan.plays().get(place.play()).tasks().get(place.task()).module();
+        results.add(
+                new ResumeState.TaskResult(
+                        place.host(), place.play(), place.task(), module, result));
+    }
+
+    /** Compares by the order in which a host goes through a playbook. */
+    private static int compare(FinishedChange change, Event.TaskPlace place) {
+        return Arrays.compare(
+                new int[] {change.play(), change.task(), change.turn()},
+                new int[] {place.play(), place.task(), place.turn()});
+    }
+}

@@ -1,0 +1,38 @@
+package dev.rappel.engine.module;
+
+import dev.rappel.engine.text.Failure;
+import java.lang.reflect.RecordComponent;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A component of a module's arguments that says how to reach a service. A plan with such a task is
+ * bound to the identity of that service on each host of the task's play.
+ */
+public interface ServiceClient {
+    /** Queries the identity of the service on a host; changes nothing. */
+    ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException;
+
+    /** Whether arguments of this type contain a client. */
+    static boolean isIn(Class<? extends Record> arguments) {
+        return component(arguments).isPresent();
+    }
+
+    /** Returns the client among a task's arguments. */
+    static Optional<ServiceClient> in(Record arguments) {
+        return component(arguments.getClass())
+                .map(component -> {
+                    try {
+                        return (ServiceClient) component.getAccessor().invoke(arguments);
+                    } catch (ReflectiveOperationException e) {
+                        throw new IllegalStateException("cannot read " + component, e);
+                    }
+                });
+    }
+
+    private static Optional<RecordComponent> component(Class<? extends Record> arguments) {
+        return Stream.of(arguments.getRecordComponents())
+                .filter(c -> ServiceClient.class.isAssignableFrom(c.getType()))
+                .findFirst();
+    }
+}

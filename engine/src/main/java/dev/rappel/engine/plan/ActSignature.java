@@ -1,0 +1,52 @@
+package dev.rappel.engine.plan;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Upload;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What an act does, without its wording: two acts with equal signatures are the same to whoever
+ * approved one of them.
+ *
+ * @param data the act's declared details; if it has neither those nor a difference, the parameters
+ *     and uploads of its steps. Never the text of a script.
+ */
+public record ActSignature(
+        Act.Kind kind, String subject, Optional<Act.Difference> difference, List<Object> data) {
+    public ActSignature {
+        data = List.copyOf(data);
+    }
+
+    public static ActSignature of(Act act) {
+        return new ActSignature(act.kind(), act.subject(), act.difference(), data(act));
+    }
+
+    private static List<Object> data(Act act) {
+        Map<String, String> details = act.details();
+        if (!details.isEmpty() || act.difference().isPresent()) {
+            return List.of(details);
+        }
+        return act.steps().stream().map(ActSignature::data).toList();
+    }
+
+    private static Object data(Step step) {
+        return switch (step) {
+            case Step.Run(Script script) -> List.of(script.parameters(), script.environment());
+            case Step.Put(Upload upload) ->
+                    List.of(
+                            upload.target(),
+                            upload.content().sha256(),
+                            upload.mode(),
+                            upload.owner());
+        };
+    }
+
+    /** Whether both acts do the same kind of thing to the same subject. */
+    public static boolean sameTarget(Act one, Act other) {
+        return one.kind() == other.kind() && one.subject().equals(other.subject());
+    }
+}

@@ -1,0 +1,84 @@
+package dev.rappel.engine.plan;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A change whose acts all ended in the run that is resumed, and that was not rolled back.
+ *
+ * @param title the task's name on that host
+ * @param arguments the digest of the task's arguments; empty if the journal predates it
+ * @param acts the acts that modified the host, without their steps
+ * @param done what the acts returned, for {@link ModuleCall#done}
+ * @param reversed whether a later task of that run did the opposite, as a start does after a stop
+ */
+public record FinishedChange(
+        String host,
+        int play,
+        int task,
+        int turn,
+        String title,
+        Optional<String> arguments,
+        List<Act> acts,
+        Value.Fields done,
+        boolean reversed) {
+    public FinishedChange {
+        acts = List.copyOf(acts);
+    }
+
+    /** Returns this change as it stands after a later task has started an act on its host. */
+    public FinishedChange followedBy(Act later) {
+        return acts.stream().anyMatch(act -> reverses(later, act))
+                ? new FinishedChange(host, play, task, turn, title, arguments, acts, done, true)
+                : this;
+    }
+
+    private static boolean reverses(Act later, Act earlier) {
+        return later.subject().equals(earlier.subject())
+                && switch (earlier.kind()) {
+                    case CREATE -> later.kind() == Act.Kind.REMOVE;
+                    case REMOVE -> later.kind() == Act.Kind.CREATE;
+                    case INTERRUPT -> later.kind() == Act.Kind.CHANGE;
+                    case CHANGE, CHECK, ASK -> false;
+                };
+    }
+
+    /**
+     * Whether the change is needed again because the resuming run modifies the host before it: the
+     * earlier restart or reload did not load those modifications.
+     *
+     * @param earlier the acts of the resuming run on the host, before this task
+     * @param program whether the change ran a program, such as a migration, that may not be safe to
+     *     repeat
+     */
+    boolean isOutdatedBy(List<Act> earlier, boolean program) {
+        return (!program || acts.stream().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT))
+                && earlier.stream()
+                        .anyMatch(act ->
+                                act.kind().changes()
+                                        && act.kind() != Act.Kind.INTERRUPT
+                                        && !act.steps().isEmpty());
+    }
+
+    /** Whether these acts look necessary only because the resumed run itself reversed them. */
+    boolean explains(List<Act> needed) {
+        return reversed
+                && needed.stream()
+                        .filter(act -> act.kind().changes())
+                        .allMatch(act ->
+                                !isRestart(act)
+                                        && acts.stream()
+                                                .anyMatch(own -> ActSignature.sameTarget(own, act)))
+                && needed.stream()
+                        .anyMatch(act -> act.kind().changes() && act.kind() != Act.Kind.CHANGE);
+    }
+
+    private static boolean isRestart(Act act) {
+        return act.kind() == Act.Kind.INTERRUPT
+                && act.effects(Disruption.class)
+                        .noneMatch(d -> d.extent() == Disruption.Extent.LASTING);
+    }
+}

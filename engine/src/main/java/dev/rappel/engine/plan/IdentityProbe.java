@@ -1,0 +1,46 @@
+package dev.rappel.engine.plan;
+
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Queries which instances of services the hosts belong to, through the {@link ServiceClient}s of
+ * their tasks.
+ */
+public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts) {
+    /** The identities that a plan of these plays is bound to; none if it changes nothing. */
+    public List<HostIdentity> of(List<PlayPlan> plays, int forks)
+            throws Failure, InterruptedException {
+        boolean mayChange =
+                plays.stream()
+                        .flatMap(play -> play.tasks().stream())
+                        .flatMap(task -> task.outlooks().stream())
+                        .flatMap(outlook -> outlook.turns().stream())
+                        .anyMatch(PlannedOutcome::mayChange);
+        if (!mayChange) {
+            return List.of();
+        }
+        List<String> names =
+                plays.stream().flatMap(play -> play.hosts().stream()).distinct().sorted().toList();
+        return new Parallel(forks).map(names, this::on).stream().flatMap(List::stream).toList();
+    }
+
+    /** The identities on one host. A service that does not answer has none. */
+    public List<HostIdentity> on(String host) throws InterruptedException {
+        List<HostIdentity> identities = new ArrayList<>();
+        for (CallResolver.Client client : calls.clients(inventory.host(host).orElseThrow())) {
+            try {
+                identities.add(
+                        new HostIdentity(
+                                host, client.service().identify(hosts.to(host, client.rights()))));
+            } catch (Failure unavailable) {
+                // Whether the service must be up is for the tasks and guards to decide.
+            }
+        }
+        return identities;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.rappel.engine.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes and reads the {@link ResumeState} of a plan. */
+final class ResumeStateJson {
+    private ResumeStateJson() {}
+
+    static ObjectNode write(ResumeState state, ValueJson values, ActJson acts) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        ArrayNode finished = node.putArray("finished");
+        for (FinishedChange change : state.finished()) {
+            ObjectNode one =
+                    finished.addObject()
+                            .put("host", change.host())
+                            .put("play", change.play())
+                            .put("task", change.task())
+                            .put("turn", change.turn());
+            one.set("title", values.text(change.title()));
+            change.arguments().ifPresent(digest -> one.put("arguments", digest));
+            ArrayNode list = one.putArray("acts");
+            change.acts().forEach(act -> list.add(acts.write(act)));
+            one.set("done", values.write(change.done()));
+            one.put("reversed", change.reversed());
+        }
+        ArrayNode results = node.putArray("results");
+        for (ResumeState.TaskResult result : state.results()) {
+            results.addObject()
+                    .put("host", result.host())
+                    .put("play", result.play())
+                    .put("task", result.task())
+                    .put("module", result.module())
+                    .set("result", values.write(result.result()));
+        }
+        return node;
+    }
+
+    static ResumeState read(JsonNode node) {
+        List<FinishedChange> finished = new ArrayList<>();
+        for (JsonNode one : node.path("finished")) {
+            List<Act> acts = new ArrayList<>();
+            one.path("acts").forEach(act -> acts.add(ActJson.act(act)));
+            finished.add(
+                    new FinishedChange(
+                            one.path("host").asText(),
+                            one.path("play").asInt(),
+                            one.path("task").asInt(),
+                            one.path("turn").asInt(),
+                            one.path("title").asText(),
+                            Optional.ofNullable(one.path("arguments").textValue()),
+                            acts,
+                            fields(one.path("done")),
+                            one.path("reversed").asBoolean()));
+        }
+        List<ResumeState.TaskResult> results = new ArrayList<>();
+        for (JsonNode one : node.path("results")) {
+            results.add(
+                    new ResumeState.TaskResult(
+                            one.path("host").asText(),
+                            one.path("play").asInt(),
+                            one.path("task").asInt(),
+                            one.path("module").asText(),
+                            fields(one.path("result"))));
+        }
+        return new ResumeState(finished, results);
+    }
+
+    private static Value.Fields fields(JsonNode node) {
+        if (ValueJson.read(node) instanceof Value.Fields fields) {
+            return fields;
+        }
+        throw new IllegalArgumentException("not a mapping: " + node);
+    }
+}

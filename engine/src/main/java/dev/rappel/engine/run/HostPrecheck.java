@@ -1,0 +1,157 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.HostObserver;
+import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.IdentityProbe;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.NameBindings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Checks, before a play's first change on a host, that the host is still the one that was planned:
+ * that its service has not been replaced and, in a roll, that later tasks will not need anything
+ * unapproved. The roll then stops before the host instead of in the middle of it, and an edit by
+ * somebody else cannot be mistaken for the effect of a command.
+ */
+record HostPrecheck(
+        RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
+    /** Does nothing unless this is the first task that may change the host. */
+    void before(Event.TaskPlace place) throws Failure, InterruptedException {
+        if (place.turn() != 0
+                || !mayChange(place.task())
+                || IntStream.range(0, place.task()).anyMatch(this::mayChange)) {
+            return;
+        }
+        checkIdentity(place);
+        if (plan.rolls()) {
+            checkLaterTasks(place);
+        }
+    }
+
+    private boolean mayChange(int task) {
+        return outcomes(task).stream().anyMatch(PlannedOutcome::mayChange);
+    }
+
+    private List<PlannedOutcome> outcomes(int task) {
+        return plan.tasks().get(task).turns(host.name());
+    }
+
+    private List<StartedChange> done() {
+        return context.changes().done(host.name());
+    }
+
+    private void checkIdentity(Event.TaskPlace place) throws Failure, InterruptedException {
+        Plan approved = context.state().plan();
+        // An irreversible change of this run, such as a restore, may have replaced the service.
+        if (approved.identities().stream()
+                        .noneMatch(identity -> identity.host().equals(host.name()))
+                || context.changes().anyIrreversible()) {
+            return;
+        }
+        IdentityProbe probe =
+                new IdentityProbe(context.inventory(), context.calls(), context.hosts());
+        List<String> replacements =
+                approved.replacements(context.stop().breakable(() -> probe.on(host.name())));
+        if (!replacements.isEmpty()) {
+            throw Failure.of(
+                            context.state().isChanged() ? Failure.Kind.FAILED : Failure.Kind.STALE,
+                            place.title() + " was planned for another cluster")
+                    .why(String.join("; ", replacements))
+                    .help("check that the inventory names the right hosts, then plan again");
+        }
+    }
+
+    /**
+     * Observes only the tasks that overwrite files or follow an unpredictable act; the others are
+     * checked exactly when their turn comes.
+     */
+    private void checkLaterTasks(Event.TaskPlace place) throws Failure, InterruptedException {
+        List<Act> earlier = new ArrayList<>();
+        Set<String> pending = new HashSet<>();
+        boolean unpredictable = false;
+        for (int number = place.task(); number < play.tasks().size(); number++) {
+            Task task = play.tasks().get(number);
+            List<PlannedOutcome> outcomes = outcomes(number);
+            List<Act> acts =
+                    outcomes.stream().flatMap(outcome -> outcome.changingActs().stream()).toList();
+            if (task.delegateTo().isEmpty()) {
+                if (number > place.task()
+                        && (unpredictable || acts.stream().anyMatch(PlannedActs::overwrites))) {
+                    checkTask(
+                            place,
+                            number,
+                            context.values().seen(host.name()).withUnknown(pending),
+                            earlier);
+                }
+                earlier.addAll(acts);
+                unpredictable |= outcomes.stream().anyMatch(PlannedOutcome::unforeseen);
+            }
+            task.register().ifPresent(pending::add);
+            task.module().facts().forEach(fact -> pending.add(fact.name()));
+            pending.addAll(RegisteredResultBuilder.setBy(task));
+        }
+    }
+
+    private void checkTask(Event.TaskPlace place, int number, NameBindings names, List<Act> before)
+            throws Failure, InterruptedException {
+        List<PlannedOutcome> outcomes = outcomes(number);
+        List<CallResolver.Turn> turns =
+                context.calls().turns(play, play.tasks().get(number), host, names);
+        List<Act> earlier = new ArrayList<>(before);
+        for (int turn = 0; turn < Math.min(turns.size(), outcomes.size()); turn++) {
+            PlannedOutcome outcome = outcomes.get(turn);
+            if ((outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Acts)
+                    && turns.get(turn).prepare(names) instanceof CallResolution.Ready<?, ?> ready
+                    && ready.mayChangeHost()
+                    && ready.finished().isEmpty()) {
+                PlannedActs planned = PlannedActs.of(plan, number, host.name(), turn, false);
+                List<Act> unapproved =
+                        planned.unapproved(
+                                context.stop().breakable(() -> needed(place, ready, earlier)),
+                                host.name(),
+                                done());
+                if (!unapproved.isEmpty()) {
+                    throw planned.refusal(ready.title(), unapproved, context.state().isChanged());
+                }
+            }
+            earlier.addAll(outcome.changingActs());
+        }
+    }
+
+    private <A extends Record, S> List<Act> needed(
+            Event.TaskPlace place, CallResolution.Ready<A, S> ready, List<Act> earlier)
+            throws InterruptedException {
+        Module<A, S> module = ready.module();
+        try {
+            S state =
+                    HostObserver.at(
+                            () ->
+                                    TaskHostAccess.hosts(
+                                            context, partitions, place, ready.on(), ready.rights()),
+                            module.observe(ready.call()));
+            return module.diff(module.predict(state, ready.call(), earlier), ready.call())
+                            instanceof Change.Some<S> some
+                    ? some.acts()
+                    : List.of();
+        } catch (Failure notObservableYet) {
+            return List.of(); // The task reports that itself if it is still so in its turn.
+        }
+    }
+}

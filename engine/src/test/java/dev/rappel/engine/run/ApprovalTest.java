@@ -1,0 +1,275 @@
+package dev.rappel.engine.run;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanDifference;
+import dev.rappel.engine.plan.PlanJson;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.text.Failure;
+import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A run does what its plan showed, and a saved plan is stale only if that has changed. */
+final class ApprovalTest {
+    private static final String CONFIG = "keep: {key: conf, value: new, mode: shown}";
+    private static final String COMMAND = "action: {key: ran}";
+    private static final String RESTART = "action: {key: restarted, kind: restart}";
+
+    @TempDir Path directory;
+    private Trial trial;
+
+    @BeforeEach
+    void setUp() {
+        trial = new Trial(directory);
+        trial.modules = ActionModule.WITH_KEEP;
+    }
+
+    private static String roll(String... tasks) {
+        return play("  strategy: {serial: 1}\n", tasks);
+    }
+
+    private static String play(String keywords, String... tasks) {
+        return "- hosts: all\n"
+                + keywords
+                + "  tasks:\n"
+                + Stream.of(tasks)
+                        .map(task -> "    - {" + task + "}\n")
+                        .collect(Collectors.joining());
+    }
+
+    private void putEverywhere(String key, String value) {
+        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).put(key, value));
+    }
+
+    /** Somebody edits the configuration of h3 when the run puts this key on that host. */
+    private void hotFixAt(String host, String key) {
+        trial.hosts.onPut =
+                (h, k) -> {
+                    if (h.equals(host) && k.equals(key)) {
+                        trial.hosts.of("h3").put("conf", "hot fix");
+                    }
+                };
+    }
+
+    private Failure assertHotFixIsKept(String playbook) throws Exception {
+        Failure failure = trial.run(playbook).failure().orElseThrow();
+        assertThat(failure.what()).contains("not in the plan");
+        assertThat(trial.hosts.of("h2")).containsEntry("conf", "new");
+        assertThat(trial.hosts.of("h3")).containsEntry("conf", "hot fix");
+        return failure;
+    }
+
+    /** Plans without running. */
+    private Plan plan(String playbook) {
+        trial.afterPlan =
+                () -> {
+                    throw new CancellationException();
+                };
+        assertThatThrownBy(() -> trial.run(playbook)).isInstanceOf(CancellationException.class);
+        return trial.plans.getLast();
+    }
+
+    private Plan edited(Plan plan, Consumer<ObjectNode> edit) {
+        ObjectNode json = new PlanJson(trial.secrets).write(plan);
+        edit.accept(json);
+        return PlanJson.read(json);
+    }
+
+    private List<String> differences(Plan saved, String playbook) {
+        return PlanDifference.of(saved, plan(playbook), trial.secrets);
+    }
+
+    @Test
+    void an_edit_during_the_roll_stops_it_and_is_shown() throws Exception {
+        putEverywhere("conf", "old");
+        hotFixAt("h1", "conf");
+        Failure failure = assertHotFixIsKept(roll(CONFIG));
+        assertThat(failure.evidence()).contains("-old", "+hot fix");
+        assertThat(failure.help()).contains("rappel resume");
+    }
+
+    @Test
+    void a_host_that_needed_nothing_is_not_changed_like_the_others() throws Exception {
+        putEverywhere("conf", "old");
+        trial.hosts.of("h3").put("conf", "new");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(roll(CONFIG));
+    }
+
+    @Test
+    void the_roll_stops_before_the_first_task_of_the_edited_host() throws Exception {
+        putEverywhere("conf", "old");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(roll(COMMAND, CONFIG));
+        assertThat(trial.hosts.of("h3")).doesNotContainKey("ran");
+    }
+
+    @Test
+    void a_restart_does_not_approve_overwriting_an_edit() throws Exception {
+        putEverywhere("conf", "old");
+        hotFixAt("h3", "restarted");
+        assertHotFixIsKept(roll(RESTART, CONFIG));
+    }
+
+    @Test
+    void a_command_of_an_earlier_play_does_not_approve_overwriting_an_edit() throws Exception {
+        putEverywhere("conf", "old");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(play("", COMMAND) + roll(CONFIG));
+    }
+
+    @Test
+    void a_command_may_rewrite_the_file_that_a_later_task_manages() throws Exception {
+        putEverywhere("conf", "old");
+        assertThat(trial.run(roll("action: {key: conf, value: default}", CONFIG)).failure())
+                .isEmpty();
+        assertThat(trial.hosts.of("h3")).containsEntry("conf", "new");
+    }
+
+    @Test
+    void known_later_on_one_host_approves_nothing_on_another() throws Exception {
+        putEverywhere("conf", "old");
+        hotFixAt("h1", "conf");
+        assertHotFixIsKept(
+                roll(
+                        COMMAND + ", register: ran, when: inventory_hostname == 'h1'",
+                        CONFIG + ", when: \"!ran.skipped || inventory_hostname != 'h1'\""));
+        assertThat(trial.plans.getLast().plays().getFirst().tasks().getLast().turns("h1"))
+                .singleElement()
+                .isInstanceOf(PlannedOutcome.Later.class);
+    }
+
+    @Test
+    void an_act_that_follows_a_role_is_done_where_the_role_is_now() throws Exception {
+        trial.hosts.of("h3").put("leader", "yes");
+        trial.afterPlan =
+                () -> trial.hosts.of("h2").put("leader", trial.hosts.of("h3").remove("leader"));
+        assertThat(trial.run(roll("action: {key: transferred, kind: role}")).failure()).isEmpty();
+        assertThat(trial.hosts.done()).containsExactly("h2 put transferred=done");
+    }
+
+    @Test
+    void a_cluster_that_is_replaced_after_the_approval_is_not_touched() throws Exception {
+        putEverywhere("cluster", "c1");
+        trial.afterPlan = () -> putEverywhere("cluster", "c2");
+        assertThat(trial.kindOf(roll(CONFIG, COMMAND))).isEqualTo(Failure.Kind.STALE);
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
+    void a_run_may_replace_the_cluster_itself() throws Exception {
+        putEverywhere("cluster", "c1");
+        assertThat(
+                        trial.run(play("", "action: {key: cluster, value: c2}") + roll(CONFIG))
+                                .failure())
+                .isEmpty();
+    }
+
+    @Test
+    void a_saved_plan_is_stale_for_a_replaced_cluster() throws Exception {
+        putEverywhere("cluster", "c1");
+        Plan saved = plan(roll(COMMAND));
+        trial.hosts.of("h2").put("cluster", "c2");
+        assertThat(differences(saved, roll(COMMAND)))
+                .containsExactly(
+                        "h2: the plan is for db cluster c1, but the host is now in cluster c2");
+    }
+
+    @Test
+    void wording_messages_and_script_text_do_not_make_a_plan_stale() throws Exception {
+        trial.hosts.of("h1").put("conf", "new");
+        Plan saved =
+                edited(
+                        plan(roll(COMMAND, CONFIG)),
+                        json -> {
+                            json.findParents("outlook")
+                                    .forEach(turn ->
+                                            ((ObjectNode) turn).put("message", "fsync takes 8 ms"));
+                            json.findParents("description")
+                                    .forEach(act ->
+                                            ((ObjectNode) act).put("description", "other words"));
+                            json.findParents("script")
+                                    .forEach(step ->
+                                            ((ObjectNode) step).put("script", "other code"));
+                        });
+        assertThat(differences(saved, roll(COMMAND, CONFIG))).isEmpty();
+        assertThat(differences(saved, roll("action: {key: ran, value: other}", CONFIG))).hasSize(3);
+    }
+
+    @Test
+    void a_moved_role_does_not_make_a_plan_stale() throws Exception {
+        String playbook = roll("action: {key: transferred, kind: role}");
+        trial.hosts.of("h3").put("leader", "yes");
+        Plan saved = plan(playbook);
+        trial.hosts.of("h1").put("leader", trial.hosts.of("h3").remove("leader"));
+        assertThat(differences(saved, playbook)).isEmpty();
+    }
+
+    @Test
+    void a_legacy_plan_is_compared_by_kind_subject_and_file_difference() throws Exception {
+        putEverywhere("cluster", "c1");
+        Plan saved =
+                edited(
+                        plan(roll(COMMAND, CONFIG)),
+                        json -> {
+                            json.remove("identities");
+                            json.findParents("steps")
+                                    .forEach(act -> ((ObjectNode) act).putArray("steps"));
+                        });
+        assertThat(differences(saved, roll(COMMAND, CONFIG))).isEmpty();
+        trial.hosts.of("h3").put("conf", "hot fix");
+        assertThat(differences(saved, roll(COMMAND, CONFIG)))
+                .singleElement()
+                .asString()
+                .startsWith("h3: ");
+    }
+
+    @Test
+    void a_legacy_plan_for_an_outage_is_stale_while_a_cluster_serves() throws Exception {
+        String playbook = play("", "action: {key: data, kind: outage}");
+        Plan saved = edited(plan(playbook), json -> json.remove("identities"));
+        assertThat(differences(saved, playbook)).isEmpty();
+        putEverywhere("cluster", "c1");
+        assertThat(differences(saved, playbook))
+                .singleElement()
+                .asString()
+                .contains("c1 is serving");
+        assertThat(differences(plan(playbook), playbook)).isEmpty();
+    }
+
+    @Test
+    void an_unchanged_playbook_may_be_in_another_installation() throws Exception {
+        Plan plan = plan(roll(CONFIG));
+        BiFunction<String, String, Plan> at =
+                (path, hash) ->
+                        new Plan(
+                                plan.id(),
+                                plan.made(),
+                                plan.asked(),
+                                List.of(new Plan.FileHash(path, hash)),
+                                plan.plays());
+        assertThat(
+                        PlanDifference.of(
+                                at.apply("/v1/p.yml", "aa"),
+                                at.apply("/v2/p.yml", "aa"),
+                                trial.secrets))
+                .isEmpty();
+        assertThat(
+                        PlanDifference.of(
+                                at.apply("/v1/p.yml", "aa"),
+                                at.apply("/v2/p.yml", "bb"),
+                                trial.secrets))
+                .isNotEmpty();
+    }
+}

@@ -1,0 +1,164 @@
+package dev.rappel.engine.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.RecordedRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A resumed run does not repeat a finished act. */
+final class ResumeTest {
+    private static final String COMMAND = "name: Migrate, action: {key: ran}, register: ran";
+    private static final String RESTART = "action: {key: restarted, kind: restart}";
+    private static final String FAILS_ON_H2 =
+            "keep: {key: check, value: ok, mode: fails_forever}, when: inventory_hostname == 'h2'";
+
+    @TempDir Path directory;
+    private Trial trial;
+
+    @BeforeEach
+    void setUp() {
+        trial = new Trial(directory);
+        trial.modules = ActionModule.WITH_KEEP;
+    }
+
+    private static String roll(String... tasks) {
+        return play("  strategy: {serial: 1}\n", tasks);
+    }
+
+    private static String play(String keywords, String... tasks) {
+        return "- hosts: all\n"
+                + keywords
+                + "  tasks:\n"
+                + Stream.of(tasks)
+                        .map(task -> "    - {" + task + "}\n")
+                        .collect(Collectors.joining());
+    }
+
+    private void resume(String playbook) throws Exception {
+        RecordedRun past = RecordedRun.read(trial.journal).orElseThrow();
+        trial.earlier = past.missed().changes();
+        trial.resumed = past.resumeState();
+        Files.delete(trial.journal);
+        Event.RunEnded _ = trial.run(playbook);
+    }
+
+    /** Cuts the journal after the first event of this name, as if the run had been killed there. */
+    private void killedAfter(String event) throws IOException {
+        List<String> lines = Files.readAllLines(trial.journal);
+        int end =
+                (int)
+                        lines.stream()
+                                .takeWhile(line -> !line.contains("\"event\":\"" + event + "\""))
+                                .count();
+        Files.write(trial.journal, lines.subList(0, end + 1));
+    }
+
+    private int times(String act) {
+        return Collections.frequency(trial.hosts.done(), act);
+    }
+
+    @Test
+    void a_finished_command_is_skipped_and_keeps_its_result() throws Exception {
+        String playbook = roll(COMMAND, "keep: {key: copy, value: '{{ran.output}}'}");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        killedAfter("act_ended");
+        trial.hosts.of("h1").remove("copy");
+        resume(playbook);
+        assertThat(times("h1 put ran=done")).isEqualTo(1);
+        assertThat(times("h2 put ran=done")).isEqualTo(2);
+        assertThat(trial.hosts.of("h1")).containsEntry("copy", "output-of-h1");
+    }
+
+    @Test
+    void a_command_that_was_only_started_is_planned_again() throws Exception {
+        assertThat(trial.run(roll(COMMAND)).failure()).isEmpty();
+        killedAfter("act_started");
+        resume(roll(COMMAND));
+        assertThat(times("h1 put ran=done")).isEqualTo(2);
+    }
+
+    @Test
+    void a_resume_of_a_resume_that_did_nothing_still_skips_it() throws Exception {
+        assertThat(trial.run(roll(COMMAND)).failure()).isEmpty();
+        killedAfter("act_ended");
+        resume(roll(COMMAND));
+        killedAfter("run_started");
+        resume(roll(COMMAND));
+        assertThat(times("h1 put ran=done")).isEqualTo(1);
+    }
+
+    @Test
+    void what_followed_a_change_that_was_rolled_back_is_done_again() throws Exception {
+        String config = "keep: {key: conf, value: new}";
+        assertThat(trial.run(roll(COMMAND, config, RESTART, FAILS_ON_H2)).failure()).isPresent();
+        resume(roll(COMMAND, config, RESTART));
+        assertThat(times("h1 put restarted=done")).isEqualTo(1);
+        assertThat(times("h2 put restarted=done")).isEqualTo(2);
+        assertThat(times("h2 put ran=done")).isEqualTo(1);
+    }
+
+    @Test
+    void a_command_is_recognized_after_the_playbook_was_edited_unless_its_arguments_changed()
+            throws Exception {
+        assertThat(trial.run(roll(COMMAND, FAILS_ON_H2)).failure()).isPresent();
+        resume(roll("keep: {key: fix, value: one}", COMMAND, FAILS_ON_H2.replace("ok", "still")));
+        assertThat(times("h1 put ran=done")).isEqualTo(1);
+        resume(roll(COMMAND.replace("key: ran", "key: other")));
+        assertThat(times("h1 put other=done")).isEqualTo(1);
+    }
+
+    @Test
+    void a_restart_is_repeated_if_the_host_is_modified_before_it_again() throws Exception {
+        assertThat(trial.run(roll("action: {key: conf, value: one}", RESTART)).failure()).isEmpty();
+        resume(roll("action: {key: conf, value: two}", RESTART));
+        assertThat(times("h1 put restarted=done")).isEqualTo(2);
+    }
+
+    @Test
+    void a_stop_that_a_later_task_reversed_is_not_repeated() throws Exception {
+        String playbook =
+                roll(
+                        "action: {key: unit, value: down, kind: stop}",
+                        COMMAND,
+                        "action: {key: unit, value: up, kind: start}");
+        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).put("unit", "up"));
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        killedAfter("host_done");
+        resume(playbook);
+        assertThat(times("h1 put unit=down")).isEqualTo(1);
+        assertThat(times("h2 put unit=down")).isEqualTo(2);
+        assertThat(trial.hosts.of("h1")).containsEntry("unit", "up");
+    }
+
+    @Test
+    void a_journal_without_receipts_is_resumed_from_its_results() throws Exception {
+        assertThat(trial.run(roll(COMMAND, FAILS_ON_H2)).failure()).isPresent();
+        Files.writeString(
+                trial.journal,
+                Files.readString(trial.journal).replace("\"arguments\":", "\"ignored\":"));
+        resume(roll(COMMAND));
+        assertThat(times("h1 put ran=done")).isEqualTo(1);
+        assertThat(times("h3 put ran=done")).isEqualTo(1);
+    }
+
+    @Test
+    void a_secret_result_is_not_journalled_and_so_is_produced_again() throws Exception {
+        String playbook =
+                play("  secrets: [ran]\n", COMMAND, "keep: {key: copy, value: '{{ran.output}}'}");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        assertThat(Files.readString(trial.journal)).doesNotContain("output-of-");
+        resume(playbook);
+        assertThat(times("h1 put ran=done")).isEqualTo(2);
+        assertThat(trial.hosts.of("h1")).containsEntry("copy", "output-of-h1");
+    }
+}
