@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Plays the planned disruptions through with the service guards, in the order in which a run would
@@ -154,19 +153,18 @@ final class DisruptionPlanner {
             for (String name : partitions.names()) {
                 Set<String> members = Set.copyOf(partitions.hosts(name));
                 List<String> partition = plan.hosts().stream().filter(members::contains).toList();
-                if (plan.rolls() && !leaders.isEmpty()) {
+                if (plan.rolls() && !interrupted.isEmpty()) {
                     partition =
                             order.tiers(partition).stream()
-                                    .flatMap(tier -> sorted(tier, leaders::contains))
+                                    .flatMap(tier ->
+                                            tier.stream().sorted(Comparator.comparing(this::rank)))
                                     .toList();
                 }
                 hosts.addAll(partition);
                 boolean serial = play.strategy().isSerial(partition.size());
                 for (List<String> batch : play.strategy().batches(partition)) {
-                    // Hosts that interrupt no member do not wait for their turn.
                     for (String host :
-                            sorted(sorted(batch, leaders::contains).toList(), interrupted::contains)
-                                    .toList()) {
+                            batch.stream().sorted(Comparator.comparing(this::rank)).toList()) {
                         simulate(host, serial);
                     }
                 }
@@ -184,8 +182,16 @@ final class DisruptionPlanner {
                             .toList());
         }
 
-        private static Stream<String> sorted(List<String> hosts, Predicate<String> last) {
-            return hosts.stream().sorted(Comparator.comparing(last::test));
+        /** Hosts that only start something go first, and leaders last. */
+        private int rank(String host) {
+            if (interrupted.contains(host)) {
+                return leaders.contains(host) ? 2 : 1;
+            }
+            return calls.getOrDefault(host, List.of()).stream()
+                            .flatMap(call -> call.acts().stream())
+                            .anyMatch(act -> act.effects(ServiceStart.class).findAny().isPresent())
+                    ? 0
+                    : 1;
         }
 
         private boolean findMembers(String host) throws Failure, InterruptedException {

@@ -1,6 +1,9 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.module.ServiceStart;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One play of a plan.
@@ -38,5 +41,30 @@ public record PlayPlan(
             List<String> hosts,
             List<TaskPlan> tasks) {
         this(number, title, policy, rolls, hosts, tasks, false, List.of());
+    }
+
+    /**
+     * For each host that starts something and interrupts no member, the last task that does. These
+     * hosts go before the members of {@link #clusters}, which may need them for a quorum.
+     */
+    public Map<String, Integer> startsFirst() {
+        Map<String, Integer> lastStart = new HashMap<>();
+        if (!clusters.isEmpty()) {
+            for (TaskPlan task : tasks) {
+                for (TaskPlan.HostOutlook outlook : task.outlooks()) {
+                    if (outlook.turns().stream().anyMatch(PlayPlan::starts)) {
+                        lastStart.put(outlook.host(), task.number());
+                    }
+                }
+            }
+            clusters.forEach(cluster -> cluster.hosts().forEach(lastStart::remove));
+        }
+        return lastStart;
+    }
+
+    private static boolean starts(PlannedOutcome outcome) {
+        return outcome instanceof PlannedOutcome.Acts planned
+                && planned.acts().stream()
+                        .anyMatch(act -> act.effects(ServiceStart.class).findAny().isPresent());
     }
 }

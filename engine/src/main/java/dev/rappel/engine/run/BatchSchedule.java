@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
  * deferred before it changes anything. Deferred hosts then go in waves, each with at most one
  * member per cluster, and a leader only once no follower of its cluster is waiting. A host that
  * leaves a member down keeps its turn and runs ahead through the following tasks until the member
- * is back.
+ * is back. Before the first wave, hosts that will start a stopped member run ahead to that task, so
+ * that a run that was killed between a stop and a start can be continued.
  */
 final class BatchSchedule {
     /** Hosts that failed at a task; the batch stops there. */
@@ -59,6 +60,9 @@ final class BatchSchedule {
                             .toList();
             interruptions.admit(due.size() == 1 ? due : List.of());
             Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runTask(due, task);
+            if (failures.isEmpty() && !deferred.isEmpty()) {
+                failures = startStoppedMembers();
+            }
             while (failures.isEmpty() && !deferred.isEmpty()) {
                 failures = runWave(nextWave(), task);
             }
@@ -72,6 +76,21 @@ final class BatchSchedule {
     /** Whether a host has finished every task of the play. */
     boolean isDone(String host) {
         return progress.getOrDefault(host, 0) == play.tasks().size();
+    }
+
+    private Optional<Failures> startStoppedMembers() throws InterruptedException {
+        Map<String, Integer> lastStart = guards.plan().startsFirst();
+        for (String host : hosts) {
+            while (!deferred.containsKey(host)
+                    && progress.getOrDefault(host, 0) <= lastStart.getOrDefault(host, -1)) {
+                Optional<Failures> failures =
+                        runWave(List.of(host), progress.getOrDefault(host, 0));
+                if (failures.isPresent()) {
+                    return failures;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private List<String> nextWave() throws InterruptedException {

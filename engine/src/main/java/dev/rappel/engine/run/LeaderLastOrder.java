@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps the leader of a guarded cluster out of the next batch of a rolling play while one of its
- * followers is still to come. Only candidates for the next batch are queried, and only in plays
- * that interrupt a member or may do so.
+ * followers is still to come, and lets hosts that start a stopped member go first. Only candidates
+ * for the next batch are queried, and only in plays that interrupt a member or may do so.
  */
 final class LeaderLastOrder {
     private final PlayGuards guards;
@@ -33,8 +33,11 @@ final class LeaderLastOrder {
 
     private final Map<String, List<AffectedMember>> members = new HashMap<>();
 
+    private final Set<String> startsFirst;
+
     LeaderLastOrder(PlayGuards guards) {
         this.guards = guards;
+        this.startsFirst = guards.plan().startsFirst().keySet();
         for (GuardedCluster cluster : guards.plan().clusters()) {
             cluster.hosts()
                     .forEach(host ->
@@ -79,7 +82,10 @@ final class LeaderLastOrder {
         List<String> order = new ArrayList<>();
         for (List<String> tier : decided.tiers()) {
             List<String> leaders = new ArrayList<>();
-            for (String host : tier) {
+            for (String host :
+                    tier.stream()
+                            .sorted(Comparator.comparing(other -> !startsFirst.contains(other)))
+                            .toList()) {
                 boolean postpone =
                         order.size() < batchSize
                                 && hasPeerIn(tier, host)

@@ -173,6 +173,18 @@ final class ServiceGuardTest {
         assertThat(trial.run(plays).failure()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n"})
+    void a_member_that_a_killed_run_left_stopped_is_started_first(String strategy)
+            throws Exception {
+        trial.hosts.of("h3").put("db", "down");
+
+        assertThat(trial.run(play(strategy, STOP + EDIT + START)).failure()).isEmpty();
+
+        assertThat(trial.hosts.done())
+                .startsWith("h3 put conf=new", "h3 put db=up", "h2 put db=down");
+    }
+
     @Test
     void allow_outage_turns_the_guard_off() throws Exception {
         assertThat(trial.run(play("  allow_outage: true\n", STOP)).failure()).isEmpty();

@@ -33,7 +33,7 @@ public final class QuorumGuard {
      */
     public static GuardVerdict back(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return judgeBack(ClusterQuery.at(host, connections), host.name());
+        return judgeBack(ClusterSurvey.beyondPlay(host, connections), host.name());
     }
 
     /** The same for a known state; pure. */

@@ -19,6 +19,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
@@ -440,7 +441,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     public GuardVerdict guard(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         return RestartGuard.of(call.args(), PlannedMemberStart.of(act).next())
-                .ask(host, () -> ClusterQuery.at(host, connections(call)));
+                .ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
     }
 
     @Override

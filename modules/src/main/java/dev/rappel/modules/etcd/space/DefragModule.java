@@ -20,7 +20,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.RestartGuard;
@@ -166,7 +166,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     public GuardVerdict guard(HostAccess host, ModuleCall<DefragArguments> call, Act act)
             throws Failure, InterruptedException {
         return RestartGuard.forInterruption()
-                .ask(host, () -> ClusterQuery.at(host, connections(call)));
+                .ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
     }
 
     @Override

@@ -2,37 +2,108 @@ package dev.rappel.modules.etcd.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 final class QuorumRulesTest {
-    private static final ServiceMember.Situation SERIAL = ServiceMember.Situation.live(ServiceMember.Purpose.ACT, true);
-    private static final ServiceMember.Situation PARALLEL = ServiceMember.Situation.live(ServiceMember.Purpose.ACT, false);
+    private static final ServiceMember.Situation SERIAL =
+            ServiceMember.Situation.live(ServiceMember.Purpose.ACT, true);
+    private static final ServiceMember.Situation PARALLEL =
+            ServiceMember.Situation.live(ServiceMember.Purpose.ACT, false);
 
     /** Voters h1, h2, … with ids 1, 2, …, of which the first {@code healthy} answer; h2 leads. */
     private static ClusterState cluster(int voters, int healthy) {
-        List<ListedMember> listed = IntStream.rangeClosed(1, voters).mapToObj(id -> new ListedMember(id, "h" + id, List.of(), List.of(), false)).toList();
-        return new ClusterState(IntStream.rangeClosed(1, healthy).<MemberReport>mapToObj(id -> new MemberReport.Answered("h" + id,
-                new MemberStatus(id, 9, "3.6.14", Math.min(2, voters), 1, 1, 1, 1, 1, 1, false, List.of(), Optional.empty(), Optional.empty()),
-                "3.6.0", listed, List.of(), Optional.empty())).toList(), Map.of());
+        List<ListedMember> listed =
+                IntStream.rangeClosed(1, voters)
+                        .mapToObj(id -> new ListedMember(id, "h" + id, List.of(), List.of(), false))
+                        .toList();
+        return new ClusterState(
+                IntStream.rangeClosed(1, healthy)
+                        .<MemberReport>mapToObj(id ->
+                                new MemberReport.Answered(
+                                        "h" + id,
+                                        new MemberStatus(
+                                                id,
+                                                9,
+                                                "3.6.14",
+                                                Math.min(2, voters),
+                                                1,
+                                                1,
+                                                1,
+                                                1,
+                                                1,
+                                                1,
+                                                false,
+                                                List.of(),
+                                                Optional.empty(),
+                                                Optional.empty()),
+                                        "3.6.0",
+                                        listed,
+                                        List.of(),
+                                        Optional.empty()))
+                        .toList(),
+                Map.of());
     }
 
     private static String outcome(GuardVerdict verdict) {
         return switch (verdict) {
-            case GuardVerdict.Allowed allowed -> allowed.warnings().isEmpty() ? "allowed" : "warned";
+            case GuardVerdict.Allowed allowed ->
+                    allowed.warnings().isEmpty() ? "allowed" : "warned";
             case GuardVerdict.Denied denied -> denied.reason().name();
         };
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1, 0, 0, warned", "2, 2, 0, 0, TOO_FEW_MEMBERS", "3, 3, 0, 0, allowed", "3, 2, 0, 0, PEERS_UNHEALTHY", "3, 2, 0, 1, allowed",
-            "3, 3, 1, 0, TOO_FEW_MEMBERS", "3, 3, 1, 1, TOO_FEW_MEMBERS", "4, 3, 0, 0, PEERS_UNHEALTHY", "5, 4, 0, 0, allowed", "5, 5, 1, 0, allowed", "5, 5, 2, 0, TOO_FEW_MEMBERS", "5, 4, 1, 0, PEERS_UNHEALTHY"})
-    void a_quorum_of_healthy_voters_must_remain(int voters, int healthy, int stopped, int started, String expected) {
-        Set<Long> stoppedIds = LongStream.range(2, 2L + stopped).boxed().collect(Collectors.toSet());
+    @CsvSource({
+        "1, 1, 0, 0, warned",
+        "2, 2, 0, 0, TOO_FEW_MEMBERS",
+        "3, 3, 0, 0, allowed",
+        "3, 2, 0, 0, PEERS_UNHEALTHY",
+        "3, 2, 0, 1, allowed",
+        "3, 3, 1, 0, TOO_FEW_MEMBERS",
+        "3, 3, 1, 1, TOO_FEW_MEMBERS",
+        "4, 3, 0, 0, PEERS_UNHEALTHY",
+        "5, 4, 0, 0, allowed",
+        "5, 5, 1, 0, allowed",
+        "5, 5, 2, 0, TOO_FEW_MEMBERS",
+        "5, 4, 1, 0, PEERS_UNHEALTHY"
+    })
+    void a_quorum_of_healthy_voters_must_remain(
+            int voters, int healthy, int stopped, int started, String expected) {
+        Set<Long> stoppedIds =
+                LongStream.range(2, 2L + stopped).boxed().collect(Collectors.toSet());
 
-        assertThat(outcome(QuorumRules.judge(cluster(voters, healthy), "h1", Optional.of(1L), stoppedIds, started))).isEqualTo(expected);
+        assertThat(
+                        outcome(
+                                QuorumRules.judge(
+                                        cluster(voters, healthy),
+                                        "h1",
+                                        Optional.of(1L),
+                                        stoppedIds,
+                                        started)))
+                .isEqualTo(expected);
     }
 
     @Test
     void the_leader_transfers_leadership_first() {
-        GuardVerdict.Denied verdict = (GuardVerdict.Denied) QuorumRules.judge(cluster(3, 3), "h2", Optional.of(2L), Set.of(), 0);
+        GuardVerdict.Denied verdict =
+                (GuardVerdict.Denied)
+                        QuorumRules.judge(cluster(3, 3), "h2", Optional.of(2L), Set.of(), 0);
 
         assertThat(verdict.reason()).isEqualTo(GuardVerdict.Reason.LEADER);
         assertThat(verdict.remedy()).get().matches(LeadershipTransfer::is);
@@ -40,7 +111,8 @@ final class QuorumRulesTest {
 
     @Test
     void a_member_that_does_not_answer_may_be_restarted_beside_a_quorum() {
-        assertThat(outcome(QuorumRules.judge(cluster(3, 2), "h3", Optional.empty(), Set.of(), 0))).isEqualTo("allowed");
+        assertThat(outcome(QuorumRules.judge(cluster(3, 2), "h3", Optional.empty(), Set.of(), 0)))
+                .isEqualTo("allowed");
     }
 
     @Test
@@ -48,15 +120,33 @@ final class QuorumRulesTest {
         PeerCensus running = new PeerCensus(List.of("h2", "h3"), List.of(), List.of());
 
         assertThat(outcome(QuorumRules.judgeBlind(running, SERIAL, "", ""))).isEqualTo("warned");
-        assertThat(outcome(QuorumRules.judgeBlind(running, PARALLEL, "", ""))).isEqualTo("UNKNOWN_STATE");
-        assertThat(outcome(QuorumRules.judgeBlind(new PeerCensus(List.of("h2"), List.of(), List.of("h3")), SERIAL, "", ""))).isEqualTo("PEERS_UNHEALTHY");
-        assertThat(outcome(QuorumRules.judgeBlind(new PeerCensus(List.of("h2"), List.of(), List.of()), SERIAL, "", ""))).isEqualTo("TOO_FEW_MEMBERS");
+        assertThat(outcome(QuorumRules.judgeBlind(running, PARALLEL, "", "")))
+                .isEqualTo("UNKNOWN_STATE");
+        assertThat(
+                        outcome(
+                                QuorumRules.judgeBlind(
+                                        new PeerCensus(List.of("h2"), List.of(), List.of("h3")),
+                                        SERIAL,
+                                        "",
+                                        "")))
+                .isEqualTo("PEERS_UNHEALTHY");
+        assertThat(
+                        outcome(
+                                QuorumRules.judgeBlind(
+                                        new PeerCensus(List.of("h2"), List.of(), List.of()),
+                                        SERIAL,
+                                        "",
+                                        "")))
+                .isEqualTo("TOO_FEW_MEMBERS");
     }
 
     @Test
     void only_members_known_to_be_stopped_prove_that_there_is_no_quorum() {
-        assertThat(new PeerCensus(List.of(), List.of("h2", "h3"), List.of()).provesNoQuorum(true)).isTrue();
-        assertThat(new PeerCensus(List.of(), List.of("h2"), List.of("h3")).provesNoQuorum(true)).isFalse();
-        assertThat(new PeerCensus(List.of("h3"), List.of("h2"), List.of()).provesNoQuorum(false)).isTrue();
+        assertThat(new PeerCensus(List.of(), List.of("h2", "h3"), List.of()).provesNoQuorum(true))
+                .isTrue();
+        assertThat(new PeerCensus(List.of(), List.of("h2"), List.of("h3")).provesNoQuorum(true))
+                .isFalse();
+        assertThat(new PeerCensus(List.of("h3"), List.of("h2"), List.of()).provesNoQuorum(false))
+                .isTrue();
     }
 }
