@@ -251,19 +251,22 @@ final class ModuleCallRun<A extends Record, S> {
             case Change.Some<S>(List<Act> fresh, S _, var _) ->
                     fresh.size() == planned.size()
                                     && planned.stream()
-                                            .allMatch(p ->
-                                                    fresh.stream()
-                                                            .anyMatch(f ->
-                                                                    ActSignature.of(p)
-                                                                            .equals(
-                                                                                    ActSignature.of(
-                                                                                            f))))
+                                            .allMatch(
+                                                    p -> fresh.stream().anyMatch(f -> isSame(p, f)))
                             ? Optional.empty()
                             : Optional.of(
                                     "the task would now do something else: "
                                             + String.join(
                                                     "; ", fresh.stream().map(Act::line).toList()));
         };
+    }
+
+    /**
+     * Compares the descriptions, not the steps: those may name users and groups that the rollback
+     * has removed.
+     */
+    private static boolean isSame(Act one, Act other) {
+        return ActSignature.sameTarget(one, other) && one.description().equals(other.description());
     }
 
     /** Empty when it was done. */

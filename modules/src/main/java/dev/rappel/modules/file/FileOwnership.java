@@ -194,4 +194,9 @@ record FileOwnership(
             return new Change.Blocked<>(why, help, lifted);
         }
     }
+
+    /** Owner, group and mode, for the details of an act. */
+    static String summary(PathEntry.Owned owned) {
+        return owned.user() + ":" + owned.group() + " " + PathChangeSteps.octal(owned);
+    }
 }

@@ -98,21 +98,17 @@ record FilePlacement(
     private Map<String, String> details(PathEntry before, PathEntry.Owned after) {
         Map<String, String> details = new HashMap<>();
         boolean hashed = !isSecret(before) && !isWanted(before);
-        details.put("rights", ownership(after));
+        details.put("rights", FileOwnership.summary(after));
         if (hashed) {
             details.put("sha256", content.sha256());
         }
         if (before instanceof PathEntry.Plain plain) {
-            details.put("rights_before", ownership(plain.owned()));
+            details.put("rights_before", FileOwnership.summary(plain.owned()));
             if (hashed && difference(before).isEmpty()) {
                 details.put("sha256_before", plain.sha256().orElse(""));
             }
         }
         return details;
-    }
-
-    private static String ownership(PathEntry.Owned owned) {
-        return owned.user() + ":" + owned.group() + " " + PathChangeSteps.octal(owned);
     }
 
     private boolean stays(PathState state) {

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,8 +58,20 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                 path.text(),
                                 state.at().noun(),
                                 PathChangeSteps.aside(path))
-                        .having(List.of(new FileEffect.Removed(path)));
+                        .having(List.of(new FileEffect.Removed(path)))
+                        .detailing(Map.of("before", summary(state.at())));
         return some(act, state.at(new PathEntry.Absent()));
+    }
+
+    /** What is at a path, for the details of an act. */
+    private static String summary(PathEntry entry) {
+        return switch (entry) {
+            case PathEntry.Absent _ -> "absent";
+            case PathEntry.Plain _ -> "file";
+            case PathEntry.Folder _ -> "directory";
+            case PathEntry.Link link -> "link:" + link.target();
+            case PathEntry.Other _ -> "other";
+        };
     }
 
     private static Change<PathState> some(Act act, PathState promised) {
@@ -199,7 +212,15 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                         .having(
                                 words.isEmpty()
                                         ? List.of()
-                                        : List.of(new PlannedLink(path.text(), target))),
+                                        : List.of(new PlannedLink(path.text(), target)))
+                        .detailing(
+                                Map.of(
+                                        "before",
+                                        summary(state.at()),
+                                        "target",
+                                        target,
+                                        "rights",
+                                        FileOwnership.summary(then))),
                 state.at(new PathEntry.Link(then, target)));
     }
 
@@ -246,7 +267,15 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                 path.text(),
                                 String.join(", ", said) + elsewhere(state),
                                 steps.toArray(Step[]::new))
-                        .having(effects),
+                        .having(effects)
+                        .detailing(
+                                Map.of(
+                                        "rights_before",
+                                        FileOwnership.summary(now),
+                                        "rights",
+                                        FileOwnership.summary(then),
+                                        "recursive",
+                                        Boolean.toString(!state.within().isEmpty()))),
                 state.at(state.at().with(then)).settled());
     }
 

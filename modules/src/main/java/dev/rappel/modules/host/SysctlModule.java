@@ -195,10 +195,16 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         if (live) {
             acts.add(
                     Act.quiet(
-                            Act.Kind.CHANGE,
-                            name,
-                            state.live().orElseThrow() + " → " + args.value().orElseThrow(),
-                            set(name, args.value().orElseThrow())));
+                                    Act.Kind.CHANGE,
+                                    name,
+                                    state.live().orElseThrow() + " → " + args.value().orElseThrow(),
+                                    set(name, args.value().orElseThrow()))
+                            .detailing(
+                                    Map.of(
+                                            "before",
+                                            state.live().orElseThrow(),
+                                            "value",
+                                            args.value().orElseThrow())));
         }
         return acts.isEmpty()
                 ? new Change.None<>()

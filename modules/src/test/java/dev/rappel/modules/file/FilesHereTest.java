@@ -433,6 +433,9 @@ class FilesHereTest {
                         file,
                         path("current", FileArguments.State.LINK, Optional.of("v 2"), ""));
         assertThat(second.acts().getFirst().description()).isEqualTo("link v 1 → v 2");
+        assertThat(second.acts().getFirst().details())
+                .containsEntry("before", "link:v 1")
+                .containsEntry("target", "v 2");
         assertThat(Files.readSymbolicLink(link)).isEqualTo(Path.of("v 2"));
         Rounds.undo(host, second.undo());
         assertThat(Files.readSymbolicLink(link)).isEqualTo(Path.of("v 1"));
