@@ -132,13 +132,7 @@ final class UnitChangePlanner {
                     Change.Lifted.BY_ACTS);
         }
         boolean start = starts && !state.active() && !restart && !ran(state, call);
-        // A resumed run remembers a forced restart, yet an earlier task may have stopped the unit
-        // again.
-        boolean crashed =
-                args.wants(SystemdArguments.State.STARTED)
-                        ? !state.alive()
-                        : state.get("ActiveState").equals("failed");
-        if (start && crashed && hasStarted(call)) {
+        if (start && !state.alive() && hasStarted(call)) {
             return new Change.Blocked<>(
                     state.unit()
                             + " has ended since it was started"

@@ -216,7 +216,7 @@ final class UnitActsTest {
         assertThat(words(change(active, restarted))).containsExactly("restart");
         assertThat(module.diff(active, done)).isInstanceOf(Change.None.class);
         assertThat(words(change(inactive, restarted))).containsExactly("start");
-        assertThat(words(change(inactive, done))).containsExactly("start");
+        assertThat(module.diff(inactive, done)).isInstanceOf(Change.Blocked.class);
     }
 
     @Test
