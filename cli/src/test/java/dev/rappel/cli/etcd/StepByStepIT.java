@@ -33,7 +33,7 @@ final class StepByStepIT {
             set -e
             mkdir -p /srv/repo /tmp/deb/DEBIAN /tmp/deb/usr/lib/systemd/system && cd /srv/repo
             cp "$(systemctl show --value -p FragmentPath etcd)" /tmp/deb/usr/lib/systemd/system/
-            printf '#!/bin/sh\\n[ -z "$2" ] || systemctl restart etcd\\n' > /tmp/deb/DEBIAN/postinst
+            printf '#!/bin/sh\\nsystemctl daemon-reload\\n[ -z "$2" ] || systemctl restart etcd\\n' > /tmp/deb/DEBIAN/postinst
             chmod 755 /tmp/deb/DEBIAN/postinst
             for v in 1.0 2.0; do
               printf 'Package: lab-etcd\\nVersion: %s\\nArchitecture: all\\nMaintainer: lab\\nDescription: test\\n' \
@@ -139,10 +139,9 @@ final class StepByStepIT {
                         - hosts: etcd
                           become: true
                           tasks:
-                            - command: {cmd: systemctl reboot, disrupts: host}
-                              when: inventory_hostname != 'etcd3'
-                            - shell: {cmd: systemctl reboot; sleep 600, disrupts: host}
-                              when: inventory_hostname == 'etcd3'
+                            - shell:
+                                cmd: systemctl reboot; [ {{inventory_hostname}} != etcd3 ] || sleep 600
+                                disrupts: host
                         """);
 
         expect(0, "run", playbook, "-y");
