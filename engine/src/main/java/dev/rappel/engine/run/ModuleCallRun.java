@@ -261,12 +261,11 @@ final class ModuleCallRun<A extends Record, S> {
         };
     }
 
-    /**
-     * Compares the descriptions, not the steps: those may name users and groups that the rollback
-     * has removed.
-     */
+    /** Ignores the steps, which may name users and groups that the rollback has removed. */
     private static boolean isSame(Act one, Act other) {
-        return ActSignature.sameTarget(one, other) && one.description().equals(other.description());
+        return ActSignature.sameTarget(one, other)
+                && one.difference().equals(other.difference())
+                && one.details().equals(other.details());
     }
 
     /** Empty when it was done. */
