@@ -117,7 +117,10 @@ final class DisruptionPlanner {
         private final Map<String, List<Call>> calls;
         private final Access access;
         private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
-        private final Set<String> interrupted = ConcurrentHashMap.newKeySet();
+
+        /** For each host that interrupts a member, the first task that does. */
+        private final Map<String, Integer> firstInterruption = new ConcurrentHashMap<>();
+
         private final Set<String> leaders = ConcurrentHashMap.newKeySet();
         private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
         private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters =
@@ -153,7 +156,7 @@ final class DisruptionPlanner {
             for (String name : partitions.names()) {
                 Set<String> members = Set.copyOf(partitions.hosts(name));
                 List<String> partition = plan.hosts().stream().filter(members::contains).toList();
-                if (plan.rolls() && !interrupted.isEmpty()) {
+                if (plan.rolls() && !firstInterruption.isEmpty()) {
                     partition =
                             order.tiers(partition).stream()
                                     .flatMap(tier ->
@@ -164,7 +167,13 @@ final class DisruptionPlanner {
                 boolean serial = play.strategy().isSerial(partition.size());
                 for (List<String> batch : play.strategy().batches(partition)) {
                     for (String host :
-                            batch.stream().sorted(Comparator.comparing(this::rank)).toList()) {
+                            batch.stream()
+                                    .sorted(
+                                            Comparator.comparing((String name) ->
+                                                            firstInterruption.getOrDefault(
+                                                                    name, -1))
+                                                    .thenComparing(this::rank))
+                                    .toList()) {
                         simulate(host, serial);
                     }
                 }
@@ -184,7 +193,7 @@ final class DisruptionPlanner {
 
         /** Hosts that only start something go first, and leaders last. */
         private int rank(String host) {
-            if (interrupted.contains(host)) {
+            if (firstInterruption.containsKey(host)) {
                 return leaders.contains(host) ? 2 : 1;
             }
             return calls.getOrDefault(host, List.of()).stream()
@@ -201,7 +210,7 @@ final class DisruptionPlanner {
                     Finding finding = find(call, act);
                     found.add(finding);
                     if (!finding.members().isEmpty()) {
-                        interrupted.add(host);
+                        firstInterruption.putIfAbsent(host, call.task());
                     }
                     if (!finding.leaders().isEmpty()) {
                         leaders.add(host);
@@ -309,7 +318,7 @@ final class DisruptionPlanner {
                 if (member.member().isStartedBy(target)) {
                     // A member that runs now and is started after a planned stop adds no vote.
                     hosts.stream()
-                            .filter(host -> !interrupted.contains(host))
+                            .filter(host -> !firstInterruption.containsKey(host))
                             .forEach(_ -> started.add(target));
                 }
             });

@@ -293,7 +293,7 @@ public final class PlanText {
                         o instanceof PlannedOutcome.Acts acts
                                 ? acts.acts().stream()
                                 : java.util.stream.Stream.of())
-                .filter(a -> a.kind() == Act.Kind.INTERRUPT)
+                .filter(a -> a.kind() == Act.Kind.INTERRUPT || a.disrupts())
                 .count();
     }
 }

@@ -131,6 +131,21 @@ final class ServiceGuardTest {
     }
 
     @Test
+    void the_plan_shows_the_order_of_members_that_different_tasks_interrupt() throws Exception {
+        String tasks =
+                RESTART
+                        + "    when: cluster == 'blue'\n"
+                        + RESTART
+                        + "    when: cluster == 'green'\n";
+
+        assertThat(trial.run(play("", tasks)).failure()).isEmpty();
+
+        assertThat(plan().clusters().getFirst().hosts()).containsExactly("h2", "h1", "h3");
+        assertThat(trial.hosts.done())
+                .containsExactly("h2 put pid=new", "h1 put pid=new", "h3 put pid=new");
+    }
+
+    @Test
     void a_deferred_loop_continues_with_its_turn() throws Exception {
         String loop =
                 "  - keep: {key: '{{item}}', value: x, mode: '{{item}}'}\n    loop: [plain, restarts]\n";
