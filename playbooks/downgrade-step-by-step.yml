@@ -11,6 +11,8 @@
 - name: Prepare
   hosts: etcd
   become: true
+  vars: &rollback
+    etcd_way_back: etcd-downgrade-cancel.yml # offered when a run stops in this play
   tasks:
     - name: Look for a member that an interrupted run left stopped
       etcd.start: {read_only: true}
@@ -42,6 +44,7 @@
 - name: Replace one member at a time
   hosts: etcd
   become: true
+  vars: *rollback
   strategy: {serial: 1}
   defaults:
     etcd_unit: etcd
@@ -68,6 +71,7 @@
 - name: Verify
   hosts: etcd
   become: true
+  vars: *rollback
   tasks:
     - name: Wait until the downgrade has finished
       etcd.downgrade: {target: "3.6", state: finished}

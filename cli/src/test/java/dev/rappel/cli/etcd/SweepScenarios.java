@@ -65,7 +65,7 @@ final class SweepScenarios {
                     SweepScenario.of(
                             "etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa),
                     SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK),
-                    SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14)),
+                    SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK),
                     SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
                     SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
                     SweepScenario.of("etcd-defrag", SweepScenarios::defrag),
