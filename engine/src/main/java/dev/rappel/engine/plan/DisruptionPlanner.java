@@ -160,7 +160,8 @@ final class DisruptionPlanner {
                     partition =
                             order.tiers(partition).stream()
                                     .flatMap(tier ->
-                                            tier.stream().sorted(Comparator.comparing(this::rank)))
+                                            tier.stream()
+                                                    .sorted(Comparator.comparingInt(this::rank)))
                                     .toList();
                 }
                 hosts.addAll(partition);
@@ -169,10 +170,10 @@ final class DisruptionPlanner {
                     for (String host :
                             batch.stream()
                                     .sorted(
-                                            Comparator.comparing((String name) ->
+                                            Comparator.comparingInt((String name) ->
                                                             firstInterruption.getOrDefault(
                                                                     name, -1))
-                                                    .thenComparing(this::rank))
+                                                    .thenComparingInt(this::rank))
                                     .toList()) {
                         simulate(host, serial);
                     }
