@@ -170,9 +170,9 @@ final class DisruptionPlanner {
                     for (String host :
                             batch.stream()
                                     .sorted(
-                                            Comparator.comparingInt((String name) ->
+                                            Comparator.comparingInt((String host) ->
                                                             firstInterruption.getOrDefault(
-                                                                    name, -1))
+                                                                    host, -1))
                                                     .thenComparingInt(this::rank))
                                     .toList()) {
                         simulate(host, serial);

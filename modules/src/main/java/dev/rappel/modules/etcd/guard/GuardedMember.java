@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * An etcd member that is about to be interrupted.
  *
  * @param status what it reported beforehand; empty if it did not answer
+ * @param refusal why it refuses our reads although it answers; it then refuses a transfer too
  * @param cluster the id of its cluster; empty if no member of it could be queried
  */
 record GuardedMember(
@@ -41,6 +42,7 @@ record GuardedMember(
         MemberAccessByHost connections,
         EtcdGuardSettings settings,
         Optional<MemberStatus> status,
+        Optional<String> refusal,
         Optional<Long> cluster)
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -70,12 +72,17 @@ record GuardedMember(
             }
             Optional<MemberStatus> status =
                     state.on(host.name()).map(MemberReport.Answered::status);
+            Optional<String> refusal =
+                    status.isPresent() && !state.listed().isEmpty()
+                            ? refusal(host, connections)
+                            : Optional.empty();
             GuardedMember found =
                     new GuardedMember(
                             member.unit(),
                             connections,
                             settings,
-                            status,
+                            status.filter(_ -> refusal.isEmpty()),
+                            refusal,
                             state.answered().stream()
                                     .map(answered -> answered.status().cluster())
                                     .findFirst());
@@ -95,6 +102,19 @@ record GuardedMember(
             }
             host.reportProgress("waiting " + time + ": " + host.name() + " has no leader");
             host.pause(RETRY_INTERVAL);
+        }
+    }
+
+    /** With authentication on, a client certificate may list the members and do nothing else. */
+    private static Optional<String> refusal(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            var _ = rpc.ownRead(READ_TIMEOUT);
+            return Optional.empty();
+        } catch (Failure failure) {
+            return MemberReason.of(failure) == MemberReason.LOGIN_NEEDED
+                    ? Optional.of(failure.why())
+                    : Optional.empty();
         }
     }
 
@@ -171,6 +191,13 @@ record GuardedMember(
 
     private GuardVerdict judge(HostAccess host, Situation situation)
             throws Failure, InterruptedException {
+        if (refusal.isPresent()) {
+            return QuorumRules.judgeBlind(
+                    PeerCensus.take(host, connections),
+                    situation,
+                    refusal.get(),
+                    QuorumRules.remedy(MemberReason.LOGIN_NEEDED));
+        }
         ClusterState state = ClusterSurvey.of(host, connections);
         Optional<MemberStatus> self = state.on(host.name()).map(MemberReport.Answered::status);
         if (self.filter(MemberStatus::learner).isPresent()) {
