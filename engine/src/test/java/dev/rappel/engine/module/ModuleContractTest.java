@@ -240,7 +240,7 @@ final class ModuleContractTest {
         Act restart =
                 new Act(Act.Kind.INTERRUPT, "/w", "restart", Optional.empty(), true, List.of());
         assertThatThrownBy(() -> module.guard(host, call, restart))
-                .hasMessage("word has no guard for: /w restart");
+                .hasMessage("word has no guard and declares no disruption for: /w  restart");
     }
 
     @Test
