@@ -97,7 +97,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         if (!stage && !state.member().programs().containsKey("etcd")) {
             return VersionChangeCheck.noProgram(state.member()).blocked();
         }
-        boolean old = LocalRelease.NAMES.stream().anyMatch(state::isOld);
+        boolean old = !state.outdated().isEmpty();
         Optional<HostProblem> fixed =
                 stage || !old ? Optional.empty() : VersionChangeCheck.fixed(state.member());
         if (fixed.isPresent()) {
@@ -117,10 +117,8 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                             .having(List.of(new Staged(state.version()))));
         }
         if (!stage) {
-            for (String name : LocalRelease.NAMES) {
-                if (state.isOld(name)) {
-                    acts.add(programs(state.member()).install(state, name));
-                }
+            for (String name : state.outdated()) {
+                acts.add(programs(state.member()).install(state, name));
             }
         }
         return acts.isEmpty()

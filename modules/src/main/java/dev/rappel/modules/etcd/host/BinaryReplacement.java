@@ -132,24 +132,36 @@ final class BinaryReplacement implements ProgramReplacement {
                         state.version());
         Optional<VersionLink> turned = turned(old, state.version());
         if (turned.isPresent()) {
-            return Act.quiet(
-                            Act.Kind.CHANGE,
+            VersionLink link = turned.get();
+            Step place =
+                    MemberScripts.run(
+                            "place.sh",
+                            DEADLINE,
                             old.path(),
-                            difference
-                                    + "; "
-                                    + turned.get().path()
-                                    + " leads to "
-                                    + turned.get().leads(),
-                            MemberScripts.run(
-                                    "place.sh",
-                                    DEADLINE,
+                            ready,
+                            kept(old),
+                            link.path(),
+                            link.leads());
+            // place.sh finds the old binary through the link, so it is switched once all are in
+            // place.
+            Act act =
+                    state.isLastBehindLink(name)
+                            ? Act.quiet(
+                                    Act.Kind.CHANGE,
                                     old.path(),
-                                    ready,
-                                    kept(old),
-                                    turned.get().path(),
-                                    turned.get().leads()),
-                            lead(turned.get()))
-                    .detailing(versions);
+                                    difference
+                                            + "; "
+                                            + link.path()
+                                            + " is switched to "
+                                            + link.leads(),
+                                    place,
+                                    lead(link))
+                            : Act.quiet(
+                                    Act.Kind.CHANGE,
+                                    old.path(),
+                                    difference + " in " + link.leads(),
+                                    place);
+            return act.detailing(versions);
         }
         return Act.quiet(
                         Act.Kind.CHANGE,
@@ -183,10 +195,16 @@ final class BinaryReplacement implements ProgramReplacement {
                         MemberScripts.run("deactivate.sh", DEADLINE, old.path(), kept(old), stays));
     }
 
-    /** The link to the program as it will lead; empty where people do not switch versions by it. */
+    /**
+     * Returns the version link as it will be; empty if there is none, or if the binary is replaced
+     * by another build of the same version.
+     */
     private static Optional<VersionLink> turned(Program old, String version) {
         return old.link()
-                .flatMap(link -> old.version().map(v -> link.turned(v.written(), version)));
+                .flatMap(link ->
+                        old.version()
+                                .map(v -> link.turned(v.written(), version))
+                                .filter(turned -> !turned.equals(link)));
     }
 
     /** The warning for a folder that is named for the version that goes. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,6 +58,32 @@ public record BinaryState(
     /** The SHA-256 of the programs of this version that lie ready, by name. */
     Map<String, String> staged() {
         return member.staged().getOrDefault(version, Map.of());
+    }
+
+    /**
+     * Returns the names of the binaries to replace, in order. Those behind a version link come
+     * last, because switching it changes what every path through it refers to.
+     */
+    List<String> outdated() {
+        return LocalRelease.NAMES.stream()
+                .filter(this::isOld)
+                .sorted(Comparator.comparing(name -> linkPath(name).isPresent()))
+                .toList();
+    }
+
+    /** Whether no binary that is replaced after this one is reached through its version link. */
+    boolean isLastBehindLink(String name) {
+        List<String> names = outdated();
+        return names.stream()
+                .skip(names.indexOf(name) + 1L)
+                .map(this::linkPath)
+                .noneMatch(linkPath(name)::equals);
+    }
+
+    private Optional<String> linkPath(String name) {
+        return Optional.ofNullable(member.programs().get(name))
+                .flatMap(DiscoveredMember.Program::link)
+                .map(VersionLink::path);
     }
 
     /** Whether this program is installed and is another one. */

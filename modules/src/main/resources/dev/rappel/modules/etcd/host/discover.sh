@@ -339,7 +339,10 @@ program() {
   kept=
   for f in "$2".[0-9]*.[0-9]*; do
     case $f in *.link) continue ;; esac
-    if [ -x "$f" ]; then kept=$kept,${f#"$2".}; fi
+    [ -x "$f" ] || continue
+    # Earlier releases, when they switched a version link, could keep the new tool under the old version's name.
+    if [ "$1" != etcd ] && { [ -L "$2" ] || [ -L "${2%/*}" ]; } && [ "$(ask "$f" "$3")" != "${f#"$2".}" ]; then continue; fi
+    kept=$kept,${f#"$2".}
   done
   say program "$1 ${s:--} ${v:--} ${kept:--} $2"
   [ -z "$v" ] || turns "$1" "$v" "$2"
