@@ -22,7 +22,11 @@ record LocalReleaseFolder(Path path, List<Archive> archives) {
     private static final String MACHINE =
             System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
 
-    record Archive(Path file, VersionNumber version, boolean isForThisMachine) {}
+    record Archive(Path file, VersionNumber version, String architecture) {
+        boolean isForThisMachine() {
+            return architecture.equals(MACHINE);
+        }
+    }
 
     static LocalReleaseFolder of(Path path) throws Failure {
         try (Stream<Path> files = Files.list(path)) {
@@ -39,7 +43,7 @@ record LocalReleaseFolder(Path path, List<Archive> archives) {
         Matcher name = NAME.matcher(file.getFileName().toString());
         return name.matches()
                 ? VersionNumber.parse(name.group(1))
-                        .map(version -> new Archive(file, version, name.group(2).equals(MACHINE)))
+                        .map(version -> new Archive(file, version, name.group(2)))
                 : Optional.empty();
     }
 

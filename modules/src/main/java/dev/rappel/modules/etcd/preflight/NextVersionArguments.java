@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.preflight;
 
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
@@ -17,6 +19,11 @@ public record NextVersionArguments(
                                 + " publishes them: `etcd-v….tar.gz`.")
                 @ExampleValue("releases")
                 Path archives,
+        @Doc("Whether patch releases with known faults are accepted; for experiments.")
+                @DefaultFromVariable("etcd_any_patch")
+                @DefaultValue("false")
+                @ExampleValue("true")
+                boolean anyPatch,
         @FlattenedRecord MemberAccess access) {
     public NextVersionArguments {
         if (target.parts().size() < 2) {

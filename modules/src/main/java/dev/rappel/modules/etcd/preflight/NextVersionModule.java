@@ -4,16 +4,21 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +35,13 @@ public final class NextVersionModule
      *
      * @param from the minor that it leaves; the last one that members still run
      * @param planned whether it gets there only with what is planned before
+     * @param authentication only queried if a later step depends on it
      */
-    public record State(MinorVersion from, LocalReleaseFolder releases, boolean planned) {
+    public record State(
+            MinorVersion from,
+            LocalReleaseFolder releases,
+            boolean planned,
+            AuthStatus authentication) {
         private MinorVersion to(VersionNumber target) {
             return from.towards(MinorVersion.of(target));
         }
@@ -53,8 +63,8 @@ public final class NextVersionModule
                             NextVersionArguments.class,
                             """
                             The next step of a cluster on its way to a version that is several minors away: etcd \
-                            goes one minor at a time. A folder has a release for each of them; one that is missing \
-                            is said before the first step.\
+                            goes one minor at a time. A folder has a release for each of them; a release that is missing \
+                            or that a later step would refuse blocks the first step.\
                             """,
                             """
                             - name: The first step
@@ -95,8 +105,25 @@ public final class NextVersionModule
                     runs.isEmpty()
                             ? target
                             : runs.first().compareTo(target) < 0 ? runs.first() : runs.last();
-            return new State(from, LocalReleaseFolder.of(call.args().archives()), false);
+            return new State(
+                    from,
+                    LocalReleaseFolder.of(call.args().archives()),
+                    false,
+                    LaterSteps.reach34(from, target)
+                            ? authentication(host, call)
+                            : AuthStatus.UNKNOWN);
         });
+    }
+
+    private static AuthStatus authentication(HostAccess host, ModuleCall<NextVersionArguments> call)
+            throws InterruptedException {
+        try (EtcdClient rpc =
+                ClusterQuery.voter(
+                        host, MemberAccessByHost.of(call, NextVersionArguments::access))) {
+            return rpc.account();
+        } catch (Failure unavailable) {
+            return AuthStatus.UNKNOWN; // The first step's preflight reports why.
+        }
     }
 
     @Override
@@ -106,7 +133,8 @@ public final class NextVersionModule
                         .flatMap(act -> act.effects(Arrived.class))
                         .map(Arrived::minor)
                         .reduce((_, last) -> last);
-        return arrived.map(minor -> new State(minor, observed.releases(), true)).orElse(observed);
+        return arrived.map(minor -> new State(minor, observed.releases(), true, AuthStatus.UNKNOWN))
+                .orElse(observed);
     }
 
     @Override
@@ -127,6 +155,19 @@ public final class NextVersionModule
                             + " in "
                             + state.releases().path(),
                     "put the etcd-v….tar.gz there, as etcd publishes it");
+        }
+        List<ClusterProblem> problems =
+                state.planned()
+                        ? List.of()
+                        : LaterSteps.problems(
+                                state.way(target)
+                                        .map(minor ->
+                                                state.releases().of(minor, target).orElseThrow())
+                                        .toList(),
+                                state.authentication(),
+                                call.args().anyPatch());
+        if (!problems.isEmpty()) {
+            return new Change.Blocked<>(ProblemsText.seen(problems), ProblemsText.help(problems));
         }
         MinorVersion to = state.to(target);
         if (state.from().equals(to) || call.done().isPresent()) {

@@ -31,6 +31,12 @@ final class PreflightChecks {
     private static final double CLOCK_SECONDS = 5;
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
+    static final ClusterProblem AUTHENTICATION_ACROSS_34 =
+            new ClusterProblem(
+                    "the cluster",
+                    "authentication is on, and etcd 3.4 and 3.5 store passwords differently: users would lose theirs",
+                    "first etcdctl auth disable and delete the users; make them anew afterwards");
+
     private final PreflightContext situation;
     private final PreflightArguments args;
     private final VersionStep route;
@@ -176,13 +182,7 @@ final class PreflightChecks {
     private void authentication() {
         boolean crosses = crossesOldest();
         if (crosses && situation.account() == AuthStatus.ON) {
-            found.add(
-                    new ClusterProblem(
-                            "the cluster",
-                            "authentication is on, and etcd 3.4 and 3.5 store passwords"
-                                    + " differently: users would lose theirs",
-                            "first etcdctl auth disable and delete the users; make them anew"
-                                    + " afterwards"));
+            found.add(AUTHENTICATION_ACROSS_34);
         } else if (crosses
                 && situation.account() == AuthStatus.UNKNOWN
                 && !situation.cluster().answered().isEmpty()) {

@@ -71,7 +71,7 @@ record VersionStep(
             MinimumPatches floors = MinimumPatches.of(from, to);
             // The version that ran before may return, whatever its patch.
             if (!args.back()) {
-                target(situation.target(args.to()), floors, to, found);
+                tooOld(from, situation.target(args.to())).ifPresent(found::add);
             }
             members(runs, floors, from, to, found);
         }
@@ -82,18 +82,26 @@ record VersionStep(
         return others.first().compareTo(to) < 0 ? others.first() : others.last();
     }
 
-    private static void target(
-            VersionNumber target,
-            MinimumPatches floors,
-            MinorVersion to,
-            List<ClusterProblem> found) {
-        if (!ArchiveVersionReader.isMinor(target) && target.patch() < floors.target()) {
-            found.add(
-                    new ClusterProblem(
-                            "the target",
-                            target + " is too old a patch of " + to + ": " + floors.fault(),
-                            "take " + to + "." + floors.target() + " or newer"));
+    /** Returns why a release is too old to be installed on a cluster of another minor. */
+    static Optional<ClusterProblem> tooOld(MinorVersion from, VersionNumber target) {
+        MinorVersion to = MinorVersion.of(target);
+        MinimumPatches floors = MinimumPatches.of(from, to);
+        if (ArchiveVersionReader.isMinor(target) || target.patch() >= floors.target()) {
+            return Optional.empty();
         }
+        String rollback =
+                from.compareTo(to) < 0
+                        ? "; to return to the "
+                                + to
+                                + " binaries that a downgrade kept on the hosts, run "
+                                + to.playbookBack()
+                                + (from.isNextTo(to) ? "" : " from " + to.towards(from))
+                        : "";
+        return Optional.of(
+                new ClusterProblem(
+                        "the target",
+                        target + " is too old a patch of " + to + ": " + floors.fault(),
+                        "take " + to + "." + floors.target() + " or newer" + rollback));
     }
 
     private static void members(
