@@ -17,8 +17,11 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.ArchiveVersionReader;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -36,12 +39,20 @@ public final class NextVersionModule
      * @param from the minor that it leaves; the last one that members still run
      * @param planned whether it gets there only with what is planned before
      * @param authentication only queried if a later step depends on it
+     * @param rollback whether the step gives up an unfinished downgrade
+     * @param running the versions that the members run; empty after a planned rollback
      */
     public record State(
             MinorVersion from,
             LocalReleaseFolder releases,
             boolean planned,
-            AuthStatus authentication) {
+            AuthStatus authentication,
+            boolean rollback,
+            Set<VersionNumber> running) {
+        public State {
+            running = Set.copyOf(running);
+        }
+
         private MinorVersion to(VersionNumber target) {
             return from.towards(MinorVersion.of(target));
         }
@@ -54,8 +65,12 @@ public final class NextVersionModule
         }
     }
 
-    /** The cluster has arrived at this minor. */
-    private record Arrived(MinorVersion minor) implements Effect {}
+    /**
+     * The cluster has arrived at this minor.
+     *
+     * @param running empty after a rollback, which restores whatever patch each host kept
+     */
+    private record Arrived(MinorVersion minor, Set<VersionNumber> running) implements Effect {}
 
     public static final ModuleSpec<NextVersionArguments> SPEC =
             ModuleSpec.of(
@@ -80,7 +95,15 @@ public final class NextVersionModule
                                     "to",
                                     "The minor that comes next; the same at the end of the way."),
                             text("version", "The version to install for that."),
-                            text("archive", "Its release on this machine."));
+                            text("archive", "Its release on this machine."),
+                            new DeclaredOutput(
+                                    "rollback",
+                                    ValueType.Simple.BOOL,
+                                    "Whether the step gives up an unfinished downgrade: members return to the binaries that they ran before."),
+                            new DeclaredOutput(
+                                    "needed",
+                                    ValueType.Simple.BOOL,
+                                    "Whether the step has anything to do: it is a rollback, or some member runs another version."));
 
     private static DeclaredOutput text(String name, String doc) {
         return new DeclaredOutput(name, ValueType.Simple.TEXT, doc);
@@ -94,25 +117,76 @@ public final class NextVersionModule
     @Override
     public ObservationMethod<State> observe(ModuleCall<NextVersionArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            TreeSet<MinorVersion> runs =
+            List<MemberStatus> members =
                     ClusterQuery.at(host, MemberAccessByHost.of(call, NextVersionArguments::access))
                             .answered()
                             .stream()
-                            .flatMap(a -> MinorVersion.parse(a.status().version()).stream())
-                            .collect(Collectors.toCollection(TreeSet::new));
+                            .map(MemberReport.Answered::status)
+                            .toList();
+            Set<VersionNumber> running =
+                    members.stream()
+                            .flatMap(status -> VersionNumber.parse(status.version()).stream())
+                            .collect(Collectors.toSet());
+            Optional<MinorVersion> downgrade =
+                    members.stream()
+                            .flatMap(status -> status.downgrade().stream())
+                            .filter(MemberStatus.Downgrade::enabled)
+                            .flatMap(enabled -> MinorVersion.parse(enabled.target()).stream())
+                            .findFirst();
+            LocalReleaseFolder releases = LocalReleaseFolder.of(call.args().archives());
+            Optional<MinorVersion> abandoned = abandonedDowngrade(running, downgrade, call.args());
             MinorVersion target = MinorVersion.of(call.args().target());
-            MinorVersion from =
-                    runs.isEmpty()
-                            ? target
-                            : runs.first().compareTo(target) < 0 ? runs.first() : runs.last();
+            MinorVersion from = abandoned.orElseGet(() -> farthest(running, target));
             return new State(
                     from,
-                    LocalReleaseFolder.of(call.args().archives()),
+                    releases,
                     false,
                     LaterSteps.reach34(from, target)
                             ? authentication(host, call)
-                            : AuthStatus.UNKNOWN);
+                            : AuthStatus.UNKNOWN,
+                    abandoned.isPresent(),
+                    running);
         });
+    }
+
+    private static MinorVersion farthest(Set<VersionNumber> running, MinorVersion target) {
+        TreeSet<MinorVersion> minors =
+                running.stream()
+                        .map(MinorVersion::of)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        if (minors.isEmpty()) {
+            return target;
+        }
+        return minors.first().compareTo(target) < 0 ? minors.first() : minors.last();
+    }
+
+    /**
+     * Returns the target of an unfinished downgrade that leads away from the wanted version.
+     *
+     * <p>Once the downgrade is cancelled, an interrupted rollback looks like an interrupted upgrade
+     * and is finished as one, unless no upgrade would have installed the wanted patch.
+     *
+     * @param enabled the target of the downgrade that is enabled
+     */
+    static Optional<MinorVersion> abandonedDowngrade(
+            Set<VersionNumber> running, Optional<MinorVersion> enabled, NextVersionArguments args) {
+        MinorVersion target = MinorVersion.of(args.target());
+        MinorVersion lower = enabled.orElseGet(() -> farthest(running, target));
+        List<VersionNumber> upper =
+                running.stream()
+                        .filter(version -> MinorVersion.of(version).equals(lower.next()))
+                        .toList();
+        if (lower.compareTo(target) >= 0 || upper.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean onlyRollback =
+                !args.anyPatch()
+                        && upper.stream()
+                                .anyMatch(version ->
+                                        (ArchiveVersionReader.isMinor(args.target())
+                                                        || version.equals(args.target()))
+                                                && VersionStep.tooOld(lower, version).isPresent());
+        return enabled.isPresent() || onlyRollback ? Optional.of(lower) : Optional.empty();
     }
 
     private static AuthStatus authentication(HostAccess host, ModuleCall<NextVersionArguments> call)
@@ -128,12 +202,17 @@ public final class NextVersionModule
 
     @Override
     public State predict(State observed, ModuleCall<NextVersionArguments> call, List<Act> earlier) {
-        Optional<MinorVersion> arrived =
-                earlier.stream()
-                        .flatMap(act -> act.effects(Arrived.class))
-                        .map(Arrived::minor)
-                        .reduce((_, last) -> last);
-        return arrived.map(minor -> new State(minor, observed.releases(), true, AuthStatus.UNKNOWN))
+        return earlier.stream()
+                .flatMap(act -> act.effects(Arrived.class))
+                .reduce((_, last) -> last)
+                .map(arrived ->
+                        new State(
+                                arrived.minor(),
+                                observed.releases(),
+                                true,
+                                AuthStatus.UNKNOWN,
+                                false,
+                                arrived.running()))
                 .orElse(observed);
     }
 
@@ -170,24 +249,32 @@ public final class NextVersionModule
             return new Change.Blocked<>(ProblemsText.seen(problems), ProblemsText.help(problems));
         }
         MinorVersion to = state.to(target);
-        if (state.from().equals(to) || call.done().isPresent()) {
+        boolean patchKnownLater = state.planned() && state.running().isEmpty();
+        if ((state.from().equals(to) && !patchKnownLater) || call.done().isPresent()) {
             return new Change.None<>();
         }
+        LocalReleaseFolder.Archive archive = state.releases().of(to, target).orElseThrow();
+        String description =
+                state.rollback()
+                        ? "give up the downgrade and restore the previous binaries"
+                        : "with "
+                                + archive.file().getFileName()
+                                + (state.from().equals(to)
+                                        ? ", if a member runs another patch"
+                                        : "");
         Act step =
-                Act.quiet(
-                                Act.Kind.CHECK,
-                                "etcd " + state.from() + " → " + to,
-                                "with "
-                                        + state.releases()
-                                                .of(to, target)
-                                                .orElseThrow()
-                                                .file()
-                                                .getFileName())
-                        .having(List.of(new Arrived(to)));
+                Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
+                        .having(
+                                List.of(
+                                        new Arrived(
+                                                to,
+                                                state.rollback()
+                                                        ? Set.of()
+                                                        : Set.of(archive.version()))));
         return new Change.Some<>(
                 List.of(step),
                 state,
-                state.planned() ? Set.of("from", "to", "version", "archive") : Set.of());
+                state.planned() ? Set.of("from", "to", "version", "archive", "needed") : Set.of());
     }
 
     @Override
@@ -200,6 +287,10 @@ public final class NextVersionModule
                 .put("to", to.toString())
                 .put("version", archive.version().written())
                 .put("archive", archive.file().toString())
+                .put("rollback", state.rollback())
+                .put(
+                        "needed",
+                        state.rollback() || !state.running().equals(Set.of(archive.version())))
                 .fields();
     }
 }

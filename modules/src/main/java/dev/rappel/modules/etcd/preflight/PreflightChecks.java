@@ -272,8 +272,11 @@ final class PreflightChecks {
                                                     + d.target()
                                                     + " is under way, not one to "
                                                     + route.to(),
-                                            "finish or cancel it first: etcd.downgrade with"
-                                                    + " `state: cancelled`")));
+                                            "finish it with the playbook that started it, or give it up: "
+                                                    + MinorVersion.parse(d.target())
+                                                            .map(MinorVersion::next)
+                                                            .orElse(route.from())
+                                                            .playbookBack())));
         }
     }
 
