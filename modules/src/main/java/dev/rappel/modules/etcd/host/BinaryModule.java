@@ -84,7 +84,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                 earlier.stream()
                         .flatMap(act -> act.effects(Staged.class))
                         .anyMatch(new Staged(observed.version())::equals);
-        return staged ? promised(observed, false) : observed;
+        return staged ? promised(observed, false, Optional.empty()) : observed;
     }
 
     @Override
@@ -103,7 +103,8 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         if (fixed.isPresent()) {
             return fixed.get().blocked();
         }
-        boolean brings = !state.isStaged() && (stage || old);
+        Optional<MissingEtcdutl> etcdutl = MissingEtcdutl.of(state, call.args());
+        boolean brings = !state.isStaged() && (stage || old || etcdutl.isPresent());
         Optional<HostProblem> barred =
                 brings ? VersionChangeCheck.barred(state.member()) : Optional.empty();
         if (barred.isPresent()) {
@@ -121,12 +122,14 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                 acts.add(programs(state.member()).install(state, name));
             }
         }
+        etcdutl.map(MissingEtcdutl::install).ifPresent(acts::add);
         return acts.isEmpty()
                 ? new Change.None<>()
-                : new Change.Some<>(acts, promised(state, !stage), Set.of());
+                : new Change.Some<>(acts, promised(state, !stage, etcdutl), Set.of());
     }
 
-    private BinaryState promised(BinaryState state, boolean active) {
+    private BinaryState promised(
+            BinaryState state, boolean active, Optional<MissingEtcdutl> etcdutl) {
         Map<String, Program> programs = new HashMap<>(state.member().programs());
         if (active) {
             state.wanted()
@@ -137,6 +140,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                                             programs(state.member())
                                                     .installed(old, sha256, state.version())));
         }
+        etcdutl.ifPresent(added -> programs.put(MissingEtcdutl.NAME, added.installed()));
         Map<String, Map<String, String>> staged = new HashMap<>(state.member().staged());
         staged.put(state.version(), state.wanted());
         return new BinaryState(
@@ -149,8 +153,14 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<BinaryArguments> call, Act act)
             throws Failure, InterruptedException {
-        if (act.kind() != Act.Kind.CREATE) {
-            MemberScripts.all(host, act.subject() + " was not replaced", act.steps());
+        if (!stages(act)) {
+            MemberScripts.all(
+                    host,
+                    act.subject()
+                            + (act.kind() == Act.Kind.CREATE
+                                    ? " was not installed"
+                                    : " was not replaced"),
+                    act.steps());
             return ModuleCall.nothing();
         }
         Map<String, String> sent = new HashMap<>();
@@ -183,7 +193,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         ProgramReplacement programs = programs(before.member());
         List<Step> steps = new ArrayList<>();
         for (Act act : change.acts().reversed()) {
-            if (act.kind() == Act.Kind.CREATE) {
+            if (stages(act)) {
                 if (before.staged().isEmpty()) {
                     steps.addAll(programs.unstage(act));
                 }
@@ -195,7 +205,14 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                 }
             }
         }
+        // Last: behind a version link, the path may until then refer to a file that was already
+        // there.
+        MissingEtcdutl.of(before, call.args()).map(MissingEtcdutl::remove).ifPresent(steps::add);
         return new Undo.Steps(steps);
+    }
+
+    private static boolean stages(Act act) {
+        return act.effects(Staged.class).findAny().isPresent();
     }
 
     private static Value.Items shared(DiscoveredMember member) {

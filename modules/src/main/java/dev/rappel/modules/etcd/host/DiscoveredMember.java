@@ -69,6 +69,9 @@ public record DiscoveredMember(
     /** Nor this: where else etcd runs, as {@code etcd_elsewhere} prints it. */
     static final String ELSEWHERE = "elsewhere";
 
+    /** Nor this: where etcdutl can be installed, if the host has nothing of that name. */
+    static final String MISSING_ETCDUTL = "missing_etcdutl";
+
     private static final Supervisor UNIT = new SystemdUnit();
     private static final Supervisor POD = new StaticPod();
 

@@ -244,6 +244,7 @@ public final class MemberDiscovery {
             properties.put(DiscoveredMember.SYSTEM, said("system"));
             properties.put(DiscoveredMember.DEPENDENTS, said("down"));
             properties.put(DiscoveredMember.ELSEWHERE, said("elsewhere"));
+            properties.put(DiscoveredMember.MISSING_ETCDUTL, said("missing_etcdutl"));
             // A unit may be asked for by another name of it.
             String id = properties.getOrDefault("Id", "");
             return new DiscoveredMember(

@@ -40,7 +40,8 @@ public final class MemberModuleSpecs {
                             etcd, etcdctl and etcdutl of this release lie ready on the host, or are the installed \
                             ones. They are sent by content and proven to run on the host before anything is \
                             replaced; they are replaced by an atomic rename and the old ones stay beside them, as \
-                            `etcd.3.7.1`. The running member goes on with the old program until `etcd.start`.\
+                            `etcd.3.7.1`. A missing etcdutl is installed beside etcd, except by a downgrade. \
+                            The running member goes on with the old program until `etcd.start`.\
                             """,
                             """
                             - name: etcd 3.6.14 is installed

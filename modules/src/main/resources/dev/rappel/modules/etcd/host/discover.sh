@@ -354,7 +354,9 @@ if [ -n "$etcd" ]; then
   program etcd "$etcd" --version
   for n in etcdctl etcdutl; do
     if [ -f "$d/$n" ]; then program $n "$d/$n" version; else
-      program $n "$(command -v $n)" version
+      f=$(command -v $n)
+      program $n "$f" version
+      if [ $n = etcdutl ] && [ -z "$f" ] && [ ! -e "$d/$n" ] && [ -w "$d" ]; then say missing_etcdutl "$d/$n"; fi
     fi
   done
 fi

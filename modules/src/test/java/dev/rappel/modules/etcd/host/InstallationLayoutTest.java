@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
@@ -162,6 +163,32 @@ final class InstallationLayoutTest {
         var _ = shell("echo '# patched' >> current/etcd");
         Rounds.undo(host, Rounds.run(host, module, change(OLD)).undo());
         assertThat(bin.resolve("etcd")).content().contains("patched");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_upgrade_installs_a_missing_etcdutl_and_its_rollback_removes_it(Layout layout)
+            throws Exception {
+        install(layout, "3.5.36", NEW, "etcd etcdctl");
+        Undo undo = Rounds.run(host, module, change(NEW)).undo();
+        assertThat(versions()).containsExactly(NEW, NEW, NEW);
+        Rounds.undo(host, undo);
+        assertThat(versions()).containsExactly("3.5.36", "3.5.36");
+    }
+
+    @Test
+    void a_downgrade_installs_no_etcdutl() throws Exception {
+        install(Layout.FILES, OLD, NEW, "etcd etcdctl");
+        var _ = Rounds.run(host, module, change(NEW));
+        assertThat(versions()).containsExactly(NEW, NEW);
+    }
+
+    @Test
+    void a_script_named_etcdutl_is_not_overwritten() throws Exception {
+        install(Layout.FILES, "3.5.36", NEW, "etcd etcdctl");
+        Files.writeString(bin.resolve("etcdutl"), "echo wrapper");
+        var _ = Rounds.run(host, module, change(NEW));
+        assertThat(versions()).containsExactly(NEW, NEW, "wrapper");
     }
 
     private void install(Layout layout, String old, String next, String tools) throws Exception {
