@@ -32,6 +32,23 @@
       run_once: true
       when: health.downgrade
 
+    - name: Compare the databases with their quota
+      etcd.quota:
+      run_once: true
+      register: quota
+
+    - name: A database is close to its quota
+      debug:
+        msg: "{{quota.voters}}"
+      run_once: true
+      when: quota.voters != ''
+
+    - name: A learner's database is close to its quota
+      debug:
+        msg: "{{quota.learners}}"
+      run_once: true
+      when: quota.learners != ''
+
     - name: Find certificates that run out within 30 days
       etcd.certificates:
       register: certificates

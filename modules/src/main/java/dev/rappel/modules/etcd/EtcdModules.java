@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.restore.RestorePreflightModule;
 import dev.rappel.modules.etcd.snapshot.SnapshotModule;
 import dev.rappel.modules.etcd.space.CompactionModule;
 import dev.rappel.modules.etcd.space.DefragModule;
+import dev.rappel.modules.etcd.space.QuotaModule;
 import dev.rappel.modules.etcd.space.SpaceAlarmModule;
 import dev.rappel.modules.etcd.tuning.MeasureModule;
 import dev.rappel.modules.etcd.tuning.PeerTrafficPriorityModule;
@@ -68,6 +69,7 @@ public final class EtcdModules implements ModuleSource {
                         RestoreModule.SPEC, () -> new RestoreModule(host.discovery())),
                 new ModuleRegistration(CompactionModule.SPEC, CompactionModule::new),
                 new ModuleRegistration(DefragModule.SPEC, DefragModule::new),
+                new ModuleRegistration(QuotaModule.SPEC, QuotaModule::new),
                 new ModuleRegistration(SpaceAlarmModule.SPEC, SpaceAlarmModule::new),
                 new ModuleRegistration(
                         PreflightModule.SPEC,

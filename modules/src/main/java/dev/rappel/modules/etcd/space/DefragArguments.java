@@ -14,11 +14,16 @@ import java.time.Duration;
 public record DefragArguments(
         @Doc(
                         "How much of the file must be unused; with less there is nothing to gain."
-                                + " It does not matter while the cluster has an alarm for space.")
+                                + " It does not matter during a NOSPACE alarm, nor for a file at 70% of its quota of which a tenth is unused.")
                 @DefaultFromVariable("etcd_defrag_gain")
                 @DefaultValue("100MB")
                 @ExampleValue("1GB")
                 DataSize gain,
+        @Doc(
+                        "Whether to defragment however little is unused; for a plan in which a compaction comes first.")
+                @DefaultValue("false")
+                @ExampleValue("true")
+                boolean always,
         @Doc("How long it may take: some seconds for each gigabyte, more from a slow disk.")
                 @DefaultFromVariable(TIMEOUT)
                 @DefaultValue("10m")

@@ -105,8 +105,12 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                 // A learner neither tells alarms nor writes its file anew when asked to.
                 boolean due =
                         !status.learner()
-                                && (unused >= call.args().gain().bytes()
-                                        || rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace));
+                                && (call.args().always()
+                                        || unused >= call.args().gain().bytes()
+                                        || rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace)
+                                        || DatabaseUsage.query(host, connections)
+                                                .filter(DatabaseUsage::isFragmented)
+                                                .isPresent());
                 return new State(
                         status.dbSize(),
                         unused,

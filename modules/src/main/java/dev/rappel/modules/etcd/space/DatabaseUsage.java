@@ -1,0 +1,99 @@
+package dev.rappel.modules.etcd.space;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * How much of its quota a member's database file takes.
+ *
+ * @param quota in bytes; always positive
+ * @param uncompacted the number of revisions since the last compaction
+ */
+public record DatabaseUsage(String host, MemberStatus status, long quota, long uncompacted) {
+    private static final int WARNING_PERCENT = 70;
+
+    /** etcd's default for max-request-bytes. */
+    private static final long MAX_REQUEST_BYTES = 3 << 19;
+
+    /** Queries all members; leaves out those that do not answer or have no quota. */
+    static List<DatabaseUsage> ofCluster(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return Parallel.all(host.partitionHosts(), member -> query(member, connections)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    static Optional<DatabaseUsage> query(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            return of(host.name(), rpc.status(), rpc.metrics());
+        } catch (Failure unavailable) {
+            return Optional.empty(); // etcd.health reports members that are down.
+        }
+    }
+
+    /** Takes the quota from the metrics, because the status has it only from 3.6 on. */
+    static Optional<DatabaseUsage> of(String host, MemberStatus status, String metrics) {
+        long quota = gauge(metrics, "etcd_server_quota_backend_bytes");
+        long compacted = Math.max(1, gauge(metrics, "etcd_debugging_mvcc_compact_revision"));
+        return quota > 0
+                ? Optional.of(
+                        new DatabaseUsage(
+                                host, status, quota, Math.max(0, status.revision() - compacted)))
+                : Optional.empty();
+    }
+
+    private static long gauge(String metrics, String name) {
+        Matcher sample =
+                Pattern.compile("(?m)^" + name + " (\\d+(\\.\\d+)?(e\\+\\d+)?)$").matcher(metrics);
+        return sample.find() ? (long) Double.parseDouble(sample.group(1)) : 0;
+    }
+
+    boolean isNearQuota() {
+        return percent() >= WARNING_PERCENT;
+    }
+
+    /** Whether one write can raise NOSPACE: etcd compares the file's size, not the part in use. */
+    boolean isFull() {
+        return isNearQuota() && status.dbSize() + MAX_REQUEST_BYTES >= quota;
+    }
+
+    /** Whether the file is close to the quota and a tenth of it or more is unused. */
+    boolean isFragmented() {
+        return isNearQuota() && unused() >= status.dbSize() / 10;
+    }
+
+    long percent() {
+        return status.dbSize() * 100 / quota;
+    }
+
+    long unused() {
+        return Math.max(0, status.dbSize() - status.dbInUse());
+    }
+
+    String describe() {
+        return "the database file of %s%s has %s, %d%% of its quota of %s"
+                .formatted(
+                        status.learner() ? "the learner " : "",
+                        host,
+                        QuantityText.size(status.dbSize()),
+                        percent(),
+                        QuantityText.size(quota));
+    }
+
+    /** Returns the fix for a learner, which rejects the defragmentation request. */
+    String learnerRemedy() {
+        return "etcd cannot defragment a learner: promote it (etcdctl member promote %1$s) and run etcd-defrag.yml again, or remove it (etcdctl member remove %1$s)"
+                .formatted(MemberStatus.hex(status.id()));
+    }
+}
