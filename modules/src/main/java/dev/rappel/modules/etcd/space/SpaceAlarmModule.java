@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.rpc.EtcdError;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Ends the space alarm, so that the cluster takes writes again. */
 public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, SpaceAlarmModule.State> {
@@ -38,7 +39,8 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
                     No alarm for space (NOSPACE) is on, so the cluster takes writes. etcd raises it when the \
                     database reaches its quota, and never ends it by itself: make room first, with \
                     `etcd.compaction` and `etcd.defrag`, or raise `quota-backend-bytes`. Where there is still no \
-                    room the alarm comes back at once, and the task fails.\
+                    room the alarm comes back at once, and the task fails. It also fails while a learner's \
+                    file is at its quota, because a learner cannot be defragmented.\
                     """,
                     """
                     - name: Take writes again
@@ -83,6 +85,24 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
                 if (alarm.isNoSpace()) {
                     rpc.disarm(alarm);
                 }
+            }
+            // A learner applies writes on its own, so its alarm may come after the check below.
+            List<DatabaseUsage> learners =
+                    DatabaseUsage.ofCluster(host, connections(call)).stream()
+                            .filter(usage -> usage.status().learner() && usage.isFull())
+                            .toList();
+            if (!learners.isEmpty()) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "the NOSPACE alarm is disarmed, but a learner will raise it again")
+                        .why(
+                                learners.stream()
+                                        .map(DatabaseUsage::describe)
+                                        .collect(Collectors.joining("; ")))
+                        .help(
+                                learners.stream()
+                                        .map(DatabaseUsage::learnerRemedy)
+                                        .collect(Collectors.joining("\n")));
             }
             if (isFull(rpc)) {
                 throw Failure.of(Failure.Kind.FAILED, "the space alarm was raised again at once")
