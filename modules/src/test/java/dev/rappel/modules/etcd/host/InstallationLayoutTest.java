@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.LocalFileDigest;

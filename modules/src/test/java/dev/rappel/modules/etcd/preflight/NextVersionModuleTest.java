@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.preflight;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.version.MinorVersion;

@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.space;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Optional;
