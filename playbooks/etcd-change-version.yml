@@ -51,7 +51,7 @@
       register: second
 
 - import_playbook: etcd/change-version.yml
-  when: second.needed
+  when: second.from != second.to || (first.rollback && second.needed) # a rollback may restore another patch
   vars:
     etcd_from: "{{second.from}}"
     etcd_to: "{{second.to}}"

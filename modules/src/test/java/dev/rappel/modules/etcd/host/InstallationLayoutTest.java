@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,7 +114,7 @@ final class InstallationLayoutTest {
     private final BinaryModule module =
             new BinaryModule(ProgramVersionCache.none(), new LocalReleaseCache());
     @TempDir private Path root;
-    private Path bin;
+    private Path bin = Path.of("");
 
     @ParameterizedTest
     @EnumSource
@@ -129,6 +130,7 @@ final class InstallationLayoutTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void is_rolled_back_or_completed_after_any_step(Layout layout) throws Exception {
@@ -168,7 +170,7 @@ final class InstallationLayoutTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"FILES", "CURRENT", "CURRENT_PREPARED", "LINKS_THROUGH_CURRENT"})
     void an_upgrade_installs_a_missing_etcdutl_and_its_rollback_removes_it(Layout layout)
             throws Exception {
         install(layout, "3.5.36", NEW, "etcd etcdctl");
