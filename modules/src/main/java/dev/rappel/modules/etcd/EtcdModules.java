@@ -78,7 +78,8 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(
                         JoinModule.SPEC, () -> new JoinModule(host.discovery(), host.start())),
                 new ModuleRegistration(LeaveModule.SPEC, () -> new LeaveModule(host.discovery())),
-                new ModuleRegistration(NextVersionModule.SPEC, NextVersionModule::new),
+                new ModuleRegistration(
+                        NextVersionModule.SPEC, () -> new NextVersionModule(host.discovery())),
                 new ModuleRegistration(
                         MeasureModule.SPEC, () -> new MeasureModule(host.discovery())),
                 new ModuleRegistration(PriorityModule.SPEC, PriorityModule::new),

@@ -49,19 +49,46 @@ public final class VersionChangeCheck {
         fixed(member).ifPresent(found::add);
         barred(member).ifPresent(found::add);
         MemberConfig config = member.config(from);
-        for (ConfigTranslation.Refusal refusal :
-                ConfigTranslator.translate(config, from, to).refusals()) {
-            found.add(
-                    new HostProblem(
-                            refusal.setting() + " (" + refusal.where() + "): " + refusal.why(),
-                            refusal.help()));
-        }
+        ConfigTranslator.translate(config, from, to).refusals().forEach(r -> found.add(problem(r)));
         RestartHindrances.hindrances(member, config).forEach(found::add);
         room(member, config, space, found);
         if (from.equals(to) || !isReady(member, to)) { // there is no telling which patch comes
             roomForPrograms(member, found);
         }
         return found;
+    }
+
+    /**
+     * Returns the options that a step after the first one would refuse, by translating the
+     * configuration from minor to minor. It stops where the configuration cannot be predicted.
+     */
+    public static List<HostProblem> ofLaterSteps(
+            DiscoveredMember member, MinorVersion first, MinorVersion target) {
+        DiscoveredMember predicted = member;
+        for (MinorVersion from = first; !from.equals(target); from = from.towards(target)) {
+            MinorVersion to = from.towards(target);
+            if (!ConfigTranslator.knows(from, to) || member.isKeptFor(to, from)) {
+                break;
+            }
+            MemberConfig config = predicted.config(from);
+            if (config.trouble().isPresent()) {
+                break;
+            }
+            ConfigTranslation translation = ConfigTranslator.translate(config, from, to);
+            if (!translation.refusals().isEmpty()) {
+                return from.equals(first)
+                        ? List.of()
+                        : translation.refusals().stream().map(VersionChangeCheck::problem).toList();
+            }
+            // The options of today's process are gone after the first restart.
+            predicted = ConfigFileInstaller.promised(predicted, translation).stopped();
+        }
+        return List.of();
+    }
+
+    private static HostProblem problem(ConfigTranslation.Refusal refusal) {
+        return new HostProblem(
+                refusal.setting() + " (" + refusal.where() + "): " + refusal.why(), refusal.help());
     }
 
     /** The problem that systemd knows no such unit, with what runs etcd there. */

@@ -1,7 +1,16 @@
 package dev.rappel.modules.etcd.preflight;
 
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.DiscoveredMember;
+import dev.rappel.modules.etcd.host.MemberDiscovery;
+import dev.rappel.modules.etcd.host.VersionChangeCheck;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +30,67 @@ final class LaterSteps {
     }
 
     /**
-     * @param releases the release of each step, in order
-     * @param authentication {@code UNKNOWN} unless the steps {@link #reach34}
+     * Checks authentication and the members' options; queries nothing if there is no later step.
      */
-    static List<ClusterProblem> problems(
-            List<LocalReleaseFolder.Archive> releases,
-            AuthStatus authentication,
-            boolean anyPatch) {
+    static List<ClusterProblem> ofCluster(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            MinorVersion from,
+            MinorVersion target)
+            throws Failure, InterruptedException {
+        List<ClusterProblem> problems = new ArrayList<>();
+        if (from.towards(target).equals(target)) {
+            return problems;
+        }
+        if (reach34(from, target) && hasAuthentication(host, connections)) {
+            problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
+        }
+        Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target))
+                .forEach(problems::addAll);
+        return problems;
+    }
+
+    private static boolean hasAuthentication(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
+            return rpc.account() == AuthStatus.ON;
+        } catch (Failure unavailable) {
+            return false; // The first step's preflight reports why.
+        }
+    }
+
+    private static List<ClusterProblem> ofHost(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            MinorVersion target)
+            throws InterruptedException {
+        try {
+            DiscoveredMember member = discovery.on(host, connections.of(host).unit());
+            // In the middle of a step, the files may already be written for the next minor.
+            if (member.runsOldConfig() || member.runsOldProgram()) {
+                return List.of();
+            }
+            return member.process().flatMap(DiscoveredMember.RunningMember::version).stream()
+                    .flatMap(version ->
+                            VersionChangeCheck.ofLaterSteps(
+                                    member, MinorVersion.of(version), target)
+                                    .stream())
+                    .map(problem ->
+                            new ClusterProblem(
+                                    host.name(),
+                                    "a later step refuses " + problem.what(),
+                                    problem.help()))
+                    .toList();
+        } catch (Failure unavailable) {
+            return List.of(); // The first step's preflight reports why.
+        }
+    }
+
+    /** Checks the release of each step, given in order. */
+    static List<ClusterProblem> ofReleases(
+            List<LocalReleaseFolder.Archive> releases, boolean anyPatch) {
         List<ClusterProblem> problems = new ArrayList<>();
         LocalReleaseFolder.Archive first = releases.getFirst();
         for (LocalReleaseFolder.Archive release : releases.subList(1, releases.size())) {
@@ -53,9 +116,7 @@ final class LaterSteps {
                                 "provide all releases for the architecture of the hosts"));
             }
         }
-        if (authentication == AuthStatus.ON) {
-            problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
-        }
+
         return problems;
     }
 }

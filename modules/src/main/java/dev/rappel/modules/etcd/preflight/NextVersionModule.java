@@ -4,11 +4,9 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
@@ -19,10 +17,10 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.ArchiveVersionReader;
-import dev.rappel.modules.etcd.rpc.AuthStatus;
-import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.host.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +36,7 @@ public final class NextVersionModule
      *
      * @param from the minor that it leaves; the last one that members still run
      * @param planned whether it gets there only with what is planned before
-     * @param authentication only queried if a later step depends on it
+     * @param laterProblems what a step after this one would refuse in the cluster or on its hosts
      * @param rollback whether the step gives up an unfinished downgrade
      * @param running the versions that the members run; empty after a planned rollback
      */
@@ -46,10 +44,11 @@ public final class NextVersionModule
             MinorVersion from,
             LocalReleaseFolder releases,
             boolean planned,
-            AuthStatus authentication,
+            List<ClusterProblem> laterProblems,
             boolean rollback,
             Set<VersionNumber> running) {
         public State {
+            laterProblems = List.copyOf(laterProblems);
             running = Set.copyOf(running);
         }
 
@@ -105,6 +104,12 @@ public final class NextVersionModule
                                     ValueType.Simple.BOOL,
                                     "Whether the step has anything to do: it is a rollback, or some member runs another version."));
 
+    private final MemberDiscovery discovery;
+
+    public NextVersionModule(MemberDiscovery discovery) {
+        this.discovery = discovery;
+    }
+
     private static DeclaredOutput text(String name, String doc) {
         return new DeclaredOutput(name, ValueType.Simple.TEXT, doc);
     }
@@ -141,9 +146,12 @@ public final class NextVersionModule
                     from,
                     releases,
                     false,
-                    LaterSteps.reach34(from, target)
-                            ? authentication(host, call)
-                            : AuthStatus.UNKNOWN,
+                    LaterSteps.ofCluster(
+                            host,
+                            MemberAccessByHost.of(call, NextVersionArguments::access),
+                            discovery,
+                            from,
+                            target),
                     abandoned.isPresent(),
                     running);
         });
@@ -189,17 +197,6 @@ public final class NextVersionModule
         return enabled.isPresent() || onlyRollback ? Optional.of(lower) : Optional.empty();
     }
 
-    private static AuthStatus authentication(HostAccess host, ModuleCall<NextVersionArguments> call)
-            throws InterruptedException {
-        try (EtcdClient rpc =
-                ClusterQuery.voter(
-                        host, MemberAccessByHost.of(call, NextVersionArguments::access))) {
-            return rpc.account();
-        } catch (Failure unavailable) {
-            return AuthStatus.UNKNOWN; // The first step's preflight reports why.
-        }
-    }
-
     @Override
     public State predict(State observed, ModuleCall<NextVersionArguments> call, List<Act> earlier) {
         return earlier.stream()
@@ -210,7 +207,7 @@ public final class NextVersionModule
                                 arrived.minor(),
                                 observed.releases(),
                                 true,
-                                AuthStatus.UNKNOWN,
+                                List.of(),
                                 false,
                                 arrived.running()))
                 .orElse(observed);
@@ -235,17 +232,14 @@ public final class NextVersionModule
                             + state.releases().path(),
                     "put the etcd-v….tar.gz there, as etcd publishes it");
         }
-        List<ClusterProblem> problems =
-                state.planned()
-                        ? List.of()
-                        : LaterSteps.problems(
-                                state.way(target)
-                                        .map(minor ->
-                                                state.releases().of(minor, target).orElseThrow())
-                                        .toList(),
-                                state.authentication(),
-                                call.args().anyPatch());
-        if (!problems.isEmpty()) {
+        List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
+        problems.addAll(
+                LaterSteps.ofReleases(
+                        state.way(target)
+                                .map(minor -> state.releases().of(minor, target).orElseThrow())
+                                .toList(),
+                        call.args().anyPatch()));
+        if (!problems.isEmpty() && !state.planned()) {
             return new Change.Blocked<>(ProblemsText.seen(problems), ProblemsText.help(problems));
         }
         MinorVersion to = state.to(target);
