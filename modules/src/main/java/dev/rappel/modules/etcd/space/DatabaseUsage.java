@@ -68,9 +68,9 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         return isNearQuota() && status.dbSize() + MAX_REQUEST_BYTES >= quota;
     }
 
-    /** Whether the file is close to the quota and a tenth of it or more is unused. */
+    /** Whether the file is close to the quota and a quarter is unused; etcd preallocates less. */
     boolean isFragmented() {
-        return isNearQuota() && unused() >= status.dbSize() / 10;
+        return isNearQuota() && unused() >= status.dbSize() / 4;
     }
 
     long percent() {

@@ -14,7 +14,7 @@ import java.time.Duration;
 public record DefragArguments(
         @Doc(
                         "How much of the file must be unused; with less there is nothing to gain."
-                                + " It does not matter during a NOSPACE alarm, nor for a file at 70% of its quota of which a tenth is unused.")
+                                + " It does not matter during a NOSPACE alarm, nor for a file at 70% of its quota of which a quarter is unused.")
                 @DefaultFromVariable("etcd_defrag_gain")
                 @DefaultValue("100MB")
                 @ExampleValue("1GB")
