@@ -23,6 +23,9 @@ final class ShellEnvironmentReset {
     /**
      * The first lines for a shell.
      *
+     * <p>Scripts run in the C locale. The login's {@code LC_ALL} and {@code LANGUAGE} are kept in
+     * shell variables, from which users' commands restore them.
+     *
      * <p>Bash before 5.1 writes each here-document to a file in {@code TMPDIR}, else in {@code
      * /tmp} (its {@code lib/sh/tmpfile.c}), and passes over the command where that is full. So the
      * first folder is taken that has room. Commands do not get to see it, unless the login has
@@ -33,8 +36,9 @@ final class ShellEnvironmentReset {
      */
     static final String RESET =
             """
+            rappel_lc_all=${RAPPEL_LC_ALL-${LC_ALL-}} rappel_language=${LANGUAGE-}
             LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-            export LC_ALL PATH; unset LANGUAGE; umask 022; cd /
+            export LC_ALL PATH; unset LANGUAGE RAPPEL_LC_ALL; umask 022; cd /
             if [ "${BASH_VERSION-}" ]; then
               for f in $(compgen -A function); do
                 [ "$(type -at "$f")" = function ] || unset -f "$f"

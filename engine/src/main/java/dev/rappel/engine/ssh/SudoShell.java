@@ -41,6 +41,18 @@ final class SudoShell {
 
     private SudoShell() {}
 
+    /**
+     * Runs sudo in the C locale, because its messages are parsed, and passes the login's {@code
+     * LC_ALL} as an argument. Only /bin/sh expands variables here: the login shell may be csh or
+     * fish.
+     */
+    private static String sudoCommand(String user, String nonce) {
+        return ("exec /bin/sh -c 'exec env LC_ALL=C \"$@\" \"${LC_ALL-}\"' sh"
+                        + " sudo -H -S -p 'ask-%s' -u %s --"
+                        + " /bin/sh -c 'echo ok-%s >&2; export RAPPEL_LC_ALL=\"$1\"; %s' sh")
+                .formatted(nonce, user, nonce, BECOME);
+    }
+
     /** A word that nobody can have known before. */
     static String nonce() {
         byte[] bytes = new byte[12];
@@ -87,11 +99,7 @@ final class SudoShell {
                     .help("correct become_user");
         }
         String nonce = nonce();
-        RemoteCommand exec =
-                RemoteCommand.start(
-                        connection,
-                        "exec env LC_ALL=C sudo -H -S -p 'ask-%s' -u %s -- /bin/sh -c 'echo ok-%s >&2; %s'"
-                                .formatted(nonce, user, nonce, BECOME));
+        RemoteCommand exec = RemoteCommand.start(connection, sudoCommand(user, nonce));
         try {
             converse(exec, connection, user, nonce);
             return exec;

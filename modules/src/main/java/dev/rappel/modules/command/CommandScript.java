@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.HostLocale;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +37,12 @@ final class CommandScript {
               for f do
                 if [ -e "$f" ] || [ -L "$f" ]; then return 0; fi
               done
-              case $(stat -- "$pattern" 2>&1) in *'Permission denied'*) echo denied; exit 0 ;; esac
+              case $(LC_ALL=C stat -- "$pattern" 2>&1) in *'Permission denied'*) echo denied; exit 0 ;; esac
               return 1
             }
             if [ -n "$creates" ] && there "$creates"; then echo creates; exit 0; fi
             if [ -n "$removes" ]; then there "$removes" || { echo removes; exit 0; }; fi
-            if [ -n "$unless" ] && (eval "$unless") < /dev/null > /dev/null 2>&1; then
+            if [ -n "$unless" ] && (use_host_locale; eval "$unless") < /dev/null > /dev/null 2>&1; then
               echo unless
               exit 0
             fi
@@ -59,6 +60,7 @@ final class CommandScript {
             '~/'*) cd -- "$HOME/${1#??}" || exit 126 ;;
             *) cd -- "$1" || exit 126 ;;
             esac
+            use_host_locale
             if [ "$2" = 1 ]; then
               input=$3
               shift 3
@@ -75,7 +77,7 @@ final class CommandScript {
     static Script needed(ModuleCall<? extends CommandOrShellArguments> call) {
         CommandOptions args = call.args().options();
         return new Script(
-                NEEDED,
+                HostLocale.script(args.environment().keySet()) + NEEDED,
                 List.of(
                         call.text("chdir", args.chdir().orElse("")),
                         call.text("creates", args.creates().orElse("")),
@@ -94,7 +96,11 @@ final class CommandScript {
         parameters.add(new Value.Text(args.stdin().isPresent() ? "1" : "0"));
         parameters.add(call.text("stdin", args.stdin().orElse("")));
         call.args().words().forEach(w -> parameters.add(call.text(call.args().source(), w)));
-        return new Script(RUN, parameters, environment(call), args.deadline());
+        return new Script(
+                HostLocale.script(args.environment().keySet()) + RUN,
+                parameters,
+                environment(call),
+                args.deadline());
     }
 
     private static SequencedMap<String, Value> environment(

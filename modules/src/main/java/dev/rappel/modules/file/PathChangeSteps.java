@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.HostLocale;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -113,12 +114,14 @@ final class PathChangeSteps {
 
     /** The words of a command that only looks at the new file. */
     static final String VALIDATE =
-            """
-            "$@" < /dev/null && exit
-            rc=$?
-            echo "the 'validate' command does not accept the new file: status $rc; the old one is still in place" >&2
-            exit $rc
-            """;
+            HostLocale.SCRIPT
+                    + """
+                    use_host_locale
+                    "$@" < /dev/null && exit
+                    rc=$?
+                    echo "the 'validate' command does not accept the new file: status $rc; the old one is still in place" >&2
+                    exit $rc
+                    """;
 
     /**
      * $1 the new file, $2 path. SELinux knows files by their paths, and the new one had another one

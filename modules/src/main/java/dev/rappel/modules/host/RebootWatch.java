@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.HostLocale;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +85,11 @@ final class RebootWatch {
 
     /** Waits until a user's shell command succeeds. */
     void awaitSuccess(String command) throws Failure, InterruptedException {
-        Script script = Script.of("exec sh -c \"$1\"", given, new Value.Text(command));
+        Script script =
+                Script.of(
+                        HostLocale.SCRIPT + "use_host_locale; exec sh -c \"$1\"",
+                        given,
+                        new Value.Text(command));
         while (true) {
             String seen;
             try {

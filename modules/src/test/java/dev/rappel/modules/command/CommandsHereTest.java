@@ -220,4 +220,35 @@ class CommandsHereTest {
                 (Change.Some<CommandState>) Rounds.diff(host, command, call(yaml));
         return change.acts().getFirst().effects(Disruption.class).toList();
     }
+
+    @Test
+    void the_locale_of_the_task_applies_to_the_command() throws Exception {
+        assertThat(
+                        text(
+                                Rounds.run(
+                                                host,
+                                                command,
+                                                call(
+                                                        "{cmd: locale charmap, environment: {LANG: C.UTF-8}}"))
+                                        .result(),
+                                "stdout"))
+                .isEqualTo("UTF-8");
+        assertThat(
+                        text(
+                                Rounds.run(
+                                                host,
+                                                command,
+                                                call(
+                                                        "{cmd: printenv LC_ALL, environment: {LANG: C.UTF-8, LC_ALL: C}}"))
+                                        .result(),
+                                "stdout"))
+                .isEqualTo("C");
+        assertThat(
+                        Rounds.diff(
+                                host,
+                                command,
+                                call(
+                                        "{cmd: 'false', unless: 'locale charmap | grep UTF-8', environment: {LANG: C.UTF-8}}")))
+                .isInstanceOf(Change.None.class);
+    }
 }

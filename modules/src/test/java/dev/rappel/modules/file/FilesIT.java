@@ -474,8 +474,7 @@ class FilesIT {
         assertThat(round.result().fields())
                 .containsEntry("stdout", new Value.Text("root\nin\nit's\nme"))
                 .hasEntrySatisfying(
-                        "stderr",
-                        v -> assertThat(v.toString()).contains("No such file or directory"));
+                        "stderr", v -> assertThat(v.toString()).contains("nicht gefunden"));
         assertThat(Rounds.diff(root, command, call)).isInstanceOf(Change.None.class);
     }
 }

@@ -1,0 +1,17 @@
+package dev.rappel.modules;
+
+import java.util.Set;
+
+/** Gives users' commands the host's locale instead of the C locale of Rappel's own scripts. */
+public final class HostLocale {
+    /** Defines the shell function {@code use_host_locale}. */
+    public static final String SCRIPT = ScriptFactory.text(HostLocale.class, "host-locale.sh");
+
+    private HostLocale() {}
+
+    /** Returns {@link #SCRIPT} for a task that sets these environment variables. */
+    public static String script(Set<String> environmentNames) {
+        // The shell cannot tell a task's LC_ALL=C from Rappel's.
+        return environmentNames.contains("LC_ALL") ? SCRIPT + "rappel_lc_all=$LC_ALL\n" : SCRIPT;
+    }
+}
