@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * The part of Jinja's expressions that inventories use to say how a host is reached: names, fields,
- * {@code groups} and {@code hostvars}, texts put together with {@code ~} or {@code +}, conditions,
- * some filters, and {@code lookup('env', NAME)}. Precedence is that of Jinja's parser.
+ * {@code groups} and {@code hostvars}, concatenation, integer addition, conditions, some filters,
+ * and {@code lookup('env', NAME)}. Precedence is that of Jinja's parser.
  *
  * <p>An empty value stands for what Jinja calls undefined.
  */
@@ -21,6 +21,11 @@ final class JinjaExpression {
             Pattern.compile(
                     "\\s*(?:(?<text>'[^'\\\\]*'|\"[^\"\\\\]*\")|(?<number>\\d+)|(?<name>[A-Za-z_]\\w*)"
                             + "|(?<sign>==|!=|[~+|.,()\\[\\]]))");
+
+    private static final Pattern NUMBER =
+            Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+
+    private static final double MAX_EXACT_DOUBLE = 0x1p53;
 
     /** Jinja's own words, which cannot be names. */
     private static final Set<String> WORDS = Set.of("if", "else", "and", "or", "not", "in", "is");
@@ -118,16 +123,16 @@ final class JinjaExpression {
     }
 
     private Optional<Value> compared() throws NotKnown {
-        Optional<Value> left = joined();
+        Optional<Value> left = sum();
         if (take("==")) {
-            return truth(same(left, joined()));
+            return truth(same(left, sum()));
         } else if (take("!=")) {
-            return truth(!same(left, joined()));
+            return truth(!same(left, sum()));
         } else if (take("in")) {
-            return truth(isIn(left, joined()));
+            return truth(isIn(left, sum()));
         } else if (take("not")) {
             need("in");
-            return truth(!isIn(left, joined()));
+            return truth(!isIn(left, sum()));
         }
         return left;
     }
@@ -151,30 +156,75 @@ final class JinjaExpression {
         };
     }
 
-    private Optional<Value> joined() throws NotKnown {
-        Optional<Value> value = filtered();
-        while (true) {
-            boolean text = take("~");
-            if (!text && !take("+")) {
-                return value;
-            }
-            Optional<Value> more = filtered();
-            if (!text && (isNumber(value) || isNumber(more))) {
-                throw new NotKnown();
-            }
-            if (value.isEmpty() || more.isEmpty()) {
-                value = Optional.empty();
-                continue;
-            }
-            Value made = new Value.Text(JinjaRenderer.whole(written(value) + written(more)));
-            boolean secret = isSecret(value) || isSecret(more);
-            value = Optional.of(secret ? new Value.Secret(made) : made);
+    /** Adds integers or concatenates strings; {@code ~} binds more tightly. */
+    private Optional<Value> sum() throws NotKnown {
+        Optional<Value> value = concatenation();
+        while (take("+")) {
+            value = combine(value, concatenation(), JinjaExpression::add);
         }
+        return value;
     }
 
-    private static boolean isNumber(Optional<Value> value) {
-        return value.filter(v -> v instanceof Value.Whole || v instanceof Value.Decimal)
-                .isPresent();
+    private Optional<Value> concatenation() throws NotKnown {
+        Optional<Value> value = filtered();
+        while (take("~")) {
+            value = combine(value, filtered(), JinjaExpression::concatenate);
+        }
+        return value;
+    }
+
+    private interface Operator {
+        Value apply(Value left, Value right) throws NotKnown;
+    }
+
+    /** The result is undefined if an operand is, and secret if an operand is. */
+    private static Optional<Value> combine(
+            Optional<Value> left, Optional<Value> right, Operator operator) throws NotKnown {
+        if (left.isEmpty() || right.isEmpty()) {
+            return Optional.empty();
+        }
+        if (VaultDetector.isIn(left.get()) || VaultDetector.isIn(right.get())) {
+            throw new NotKnown();
+        }
+        Value result = operator.apply(bare(left.get()), bare(right.get()));
+        return Optional.of(isSecret(left) || isSecret(right) ? new Value.Secret(result) : result);
+    }
+
+    private static Value add(Value left, Value right) throws NotKnown {
+        if (left instanceof Value.Whole(long augend, _)
+                && right instanceof Value.Whole(long addend, _)) {
+            try {
+                return new Value.Whole(Math.addExact(augend, addend));
+            } catch (ArithmeticException e) {
+                throw new NotKnown();
+            }
+        }
+        if (left instanceof Value.Text && right instanceof Value.Text) {
+            return concatenate(left, right);
+        }
+        throw new NotKnown();
+    }
+
+    private static Value concatenate(Value left, Value right) throws NotKnown {
+        return new Value.Text(JinjaRenderer.whole(written(left) + written(right)));
+    }
+
+    /** Jinja's {@code int} filter: truncates fractions, and returns 0 for what is not a number. */
+    private static long toInt(Value value) throws NotKnown {
+        String text = written(value).strip().replaceAll("(?<=\\d)_(?=\\d)", "");
+        return switch (bare(value)) {
+            case Value.Whole(long number, _) -> number;
+            case Value.Bool(boolean truth, _) -> truth ? 1 : 0;
+            case Value.Decimal(double number, _) -> truncate(number);
+            default -> NUMBER.matcher(text).matches() ? truncate(Double.parseDouble(text)) : 0;
+        };
+    }
+
+    private static long truncate(double number) throws NotKnown {
+        if (Math.abs(number) < MAX_EXACT_DOUBLE) {
+            return (long) number;
+        }
+        throw new NotKnown();
     }
 
     private static boolean isSecret(Optional<Value> value) {
@@ -230,14 +280,14 @@ final class JinjaExpression {
         }
         String text = written(given);
         Value made =
-                new Value.Text(
-                        switch (name) {
-                            case "lower" -> text.toLowerCase(Locale.ROOT);
-                            case "upper" -> text.toUpperCase(Locale.ROOT);
-                            case "trim" -> text.strip();
-                            case "string", "int" -> text;
-                            default -> throw new NotKnown();
-                        });
+                switch (name) {
+                    case "lower" -> new Value.Text(text.toLowerCase(Locale.ROOT));
+                    case "upper" -> new Value.Text(text.toUpperCase(Locale.ROOT));
+                    case "trim" -> new Value.Text(text.strip());
+                    case "string" -> new Value.Text(text);
+                    case "int" -> new Value.Whole(toInt(given));
+                    default -> throw new NotKnown();
+                };
         return Optional.of(given instanceof Value.Secret ? new Value.Secret(made) : made);
     }
 

@@ -95,7 +95,9 @@ final class JinjaRendererTest {
                     {{ ip.x.y }}
                     `{{ ip | regex_replace('1', '2') }}`
                     {{ lookup('pipe', 'reboot') }}
-                    {{ n + 1 }}
+                    {{ n + '1' }}
+                    {{ 1 + n ~ 2 }}
+                    {{ true + true }}
                     {{ ip
                     {{ }}
                     {{ ) }}
@@ -129,5 +131,30 @@ final class JinjaRendererTest {
         assertThat(render("{{ 'a' ~ pw }}-"))
                 .isEqualTo(new Value.Secret(new Value.Text("ahunter2-")));
         assertThat(VaultDetector.isIn(render("{{ locked }}"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    {{ '20' | int + '2' | int }}     ; 22
+                    {{ n + 1 + n | int }}            ; 11
+                    {{ (n ~ 0) | int + 1 }}          ; 51
+                    {{ ' 022 ' | int }}              ; 22
+                    {{ '-3.9' | int }}               ; -3
+                    {{ env | int }}                  ; 0
+                    {{ true | int }}                 ; 1
+                    {{ 1 if '0' | int else 2 }}      ; 2
+                    {{ 1 if n + 1 == 6 else 2 }}     ; 1
+                    """)
+    void integers_are_converted_and_added(String template, long expected) {
+        assertThat(render(template)).isEqualTo(new Value.Whole(expected));
+    }
+
+    @Test
+    void a_sum_with_a_secret_is_secret() {
+        assertThat(render("{{ pw | int + 1 }}")).isEqualTo(new Value.Secret(new Value.Whole(1)));
     }
 }
