@@ -15,9 +15,9 @@ final class DownloadScripts {
     /**
      * Shell functions. {@code get PLACE} prints what a server gives for the address in {@code url},
      * by the settings in {@code curl}, or in {@code wget}, which are then kept in that place for a
-     * while: wget reads them from a plain file only. {@code published NAME} prints the hash of that
-     * file, from lines of hashes and names, or from a hash alone. What may be secret is on no
-     * command line.
+     * while: wget reads them from a plain file only. {@code published NAME ALGORITHM} prints the
+     * hash of that file, from the output of {@code sha256sum}, {@code sha256sum --tag} or {@code
+     * openssl dgst}, or from a hash alone. What may be secret is on no command line.
      */
     private static final String FUNCTIONS =
             """
@@ -36,6 +36,14 @@ final class DownloadScripts {
               tr -d '\\r' | {
                 alone=
                 while read -r hash name || [ -n "$hash" ]; do
+                  line="$hash $name"
+                  case $line in *"("*")"*=*)
+                    tag=${line%%"("*}
+                    case $2/${tag% } in
+                    md5/MD5 | sha1/SHA1 | "$2/SHA${2#sha}" | "$2/SHA2-${2#sha}")
+                      hash=${line##*[= ]} name=${line#*"("} name=${name%")"*} ;;
+                    esac ;;
+                  esac
                   name=${name#"*"}
                   case $hash in '' | *[!0-9a-fA-F]*) continue ;; esac
                   [ -n "$name" ] || alone=$hash
@@ -57,7 +65,7 @@ final class DownloadScripts {
             sum=$2 curl=$4 wget=$5 url=$6
             if [ -n "$h" ]; then
               if [ -z "$sum" ] && rc=$(mktemp); then
-                sum=$(get "$rc" 2>/dev/null | published "$3")
+                sum=$(get "$rc" 2>/dev/null | published "$3" "$1")
                 rm -f -- "$rc"
               fi
               [ "$1" = sha256 ] || h=$("$1sum" <"$p")
@@ -80,7 +88,7 @@ final class DownloadScripts {
             umask 077
             if [ -n "$url" ]; then
               want=$(get "$part.rc") || { rc=$?; clean; exit $rc; }
-              want=$(printf '%s\\n' "$want" | published "$name")
+              want=$(printf '%s\\n' "$want" | published "$name" "$algorithm")
               [ -n "$want" ] || fail "the file that 'checksum' names has no hash of $name"
             fi
             curl=$1 wget=$2 url=$3

@@ -23,7 +23,7 @@ public record GetUrlArguments(
                 String dest,
         @Doc(
                         "The hash that the file must have: `sha256:HASH`, or `sha512`, `sha1` and `md5`"
-                                + " likewise. Or `sha256:URL`, a file of hashes: the line `HASH NAME` with the"
+                                + " likewise. Or `sha256:URL`, a file of hashes: the line `HASH NAME` or `SHA256 (NAME) = HASH` with the"
                                 + " last part of `url` counts, or a hash alone. The user and headers go along"
                                 + " only where it is on the same server. With it a plan can tell whether the file is there"
                                 + " already, and what comes with another one is refused.")

@@ -259,4 +259,28 @@ class GetUrlHereTest {
                 .hasStackTraceContaining("this host has neither curl nor wget");
         assertThat(folder).isEmptyDirectory();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SHA256 (app.tar) = ",
+                "SHA256 (./app.tar) = ",
+                "SHA256(app.tar)= ",
+                "SHA2-256(app.tar)= "
+            })
+    void a_tagged_hash_is_chosen_by_name_and_algorithm(String prefix) throws Exception {
+        String wrong = "0".repeat(64);
+        sums =
+                String.join(
+                        "\r\n",
+                        "Hash: SHA256",
+                        "SHA3-256 (app.tar) = " + wrong,
+                        "MD5 (app.tar) = " + "0".repeat(32),
+                        "SHA256 (other (1).tar) = " + wrong,
+                        prefix + Sha256.of(CONTENT));
+        Rounds.run(with("curl"), module, published("sha256"));
+        assertThat(folder.resolve("f")).hasBinaryContent(CONTENT);
+        assertThat(Rounds.diff(with("curl"), module, published("sha256")))
+                .isInstanceOf(Change.None.class);
+    }
 }
