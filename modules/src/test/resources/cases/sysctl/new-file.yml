@@ -7,4 +7,4 @@ reply: |
 undo: steps
 shows: " → net.ipv4.tcp_rmem = 4096 131072 6291456⏎"
 acts:
-  - {kind: CREATE, subject: /etc/sysctl.d/50-app.conf, description: new}
+  - {kind: CREATE, subject: /etc/sysctl.d/50-app.conf, description: 'new, 0644, root:root'}

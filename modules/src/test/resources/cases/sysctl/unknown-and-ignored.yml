@@ -5,5 +5,5 @@ reply: |
 undo: steps
 shows: " → net.bridge.bridge-nf-call-iptables = 1⏎"
 acts:
-  - {kind: CREATE, subject: /etc/sysctl.d/50-app.conf, description: new}
+  - {kind: CREATE, subject: /etc/sysctl.d/50-app.conf, description: 'new, 0644, root:root'}
 result: "value = "

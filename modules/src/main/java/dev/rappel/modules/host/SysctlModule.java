@@ -28,6 +28,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
     /**
      * @param path the file that sets it after a boot
      * @param file what that holds; empty where it is not there
+     * @param missingDirectory the topmost directory above the file that does not exist
      * @param live the running kernel's value; empty where it has no such setting
      * @param settable whether the task's user may change it there
      * @param root whether that user is root
@@ -35,11 +36,12 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
     public record Setting(
             String path,
             Optional<String> file,
+            Optional<String> missingDirectory,
             Optional<String> live,
             boolean settable,
             boolean root) {
         private Setting holding(String text, Optional<String> value) {
-            return new Setting(path, Optional.of(text), value, settable, root);
+            return new Setting(path, Optional.of(text), Optional.empty(), value, settable, root);
         }
     }
 
@@ -83,6 +85,9 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
               done
             fi
             echo "path=$f"
+            d=$(readlink -m -- "$f") missing=
+            while d=${d%/*} && [ -n "$d" ] && [ ! -e "$d" ]; do missing=$d; done
+            [ -z "$missing" ] || echo "missing=$missing"
             [ ! -e "$f" ] || { f=$(base64 -w 0 < "$f") && echo "file=$f"; } || exit
             case ${1%%/*} in *.*) p=$(echo "$1" | tr ./ /.) ;; *) p=$1 ;; esac
             p=/proc/sys/$p
@@ -98,16 +103,27 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
      */
     private static final String WRITE =
             """
-            f=$(readlink -f -- "$1") && mkdir -p -- "${f%/*}/" || exit
+            f=$(readlink -m -- "$1") || exit
             if [ -e "$f" ]; then [ "$(cat -- "$f"; echo .)" = "$3." ] || exit 0
             elif [ -n "$3" ]; then exit 0
             fi
             if [ "$4" = none ]; then rm -f -- "$f"; exit; fi
+            mkdir -p -- "${f%/*}/" || exit
             t=$f.rappel.$$ new=
             # A copy has the owner, the mode and the SELinux label.
             if [ -e "$f" ]; then cp -a -- "$f" "$t"; else new=yes && (umask 022 && : > "$t"); fi &&
               printf %s "$2" > "$t" && mv -f -- "$t" "$f" || { rm -f -- "$t"; exit 1; }
             [ -z "$new" ] || ! command -v restorecon > /dev/null || restorecon -- "$f"
+            """;
+
+    /** Removes the empty directories above the file $1, up to and including $2. */
+    private static final String REMOVE_DIRECTORIES =
+            """
+            d=$(readlink -m -- "$1") || exit
+            while d=${d%/*}; do
+              case $d/ in "$2"/*) ;; *) break ;; esac
+              [ ! -d "$d" ] || rmdir -- "$d" 2>/dev/null || break
+            done
             """;
 
     @Override
@@ -132,6 +148,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                         .map(text ->
                                 new String(
                                         Base64.getDecoder().decode(text), StandardCharsets.UTF_8)),
+                Optional.ofNullable(said.get("missing")),
                 Optional.ofNullable(said.get("live")).map(SysctlArguments::plain),
                 said.containsKey("settable"),
                 said.getOrDefault("me", "").equals("0"));
@@ -185,7 +202,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                     new Act(
                             state.file().isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE,
                             state.path(),
-                            state.file().isEmpty() ? "new" : "content",
+                            state.file().isEmpty() ? "new, 0644, root:root" : "content",
                             Optional.of(
                                     new Act.Difference(
                                             call.text("value", old), call.text("value", text))),
@@ -259,6 +276,9 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                                     before.file().isEmpty() ? "none" : "")
                             : set(args.name(), before.live().orElse("")));
         }
+        before.missingDirectory()
+                .ifPresent(top ->
+                        steps.add(ScriptFactory.step(REMOVE_DIRECTORIES, before.path(), top)));
         return new Undo.Steps(steps);
     }
 
