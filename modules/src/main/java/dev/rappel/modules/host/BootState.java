@@ -3,6 +3,7 @@ package dev.rappel.modules.host;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.NameValueParser;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -61,9 +62,7 @@ public record BootState(
      * and the start of process 1 is another one, which proc_pid_stat(5) has as the 22nd field.
      *
      * <p>{@code dnf needs-restarting -r} ends with 1 both where a reboot is needed and where it is
-     * not installed, so its words count. The newest kernel is looked for among those of the flavour
-     * that runs, such as {@code cloud-amd64}; the distribution's release, as in {@code
-     * el9_4.x86_64} or {@code +deb13-amd64}, is no part of it.
+     * not installed, so its words count.
      */
     static final String SCRIPT =
             """
@@ -78,13 +77,10 @@ public record BootState(
               for f in /run/reboot-required /run/reboot-needed; do
                 [ ! -e "$f" ] || echo "needs=$f is there"
               done
-              flavour() { echo "$1" | sed 's/^[0-9][-0-9.]*//; s/^+[a-z0-9]*-//; s/^[a-z]*[0-9][0-9_]*[.]//'; }
-              k=$(uname -r) flavour=$(flavour "$(uname -r)")
-              newest=$(for f in /boot/vmlinuz-[0-9]*"$flavour"; do
-                v=${f#/boot/vmlinuz-}
-                [ ! -e "$f" ] || [ "$(flavour "$v")" != "$flavour" ] || echo "$v"
-              done | sort -V | tail -n 1)
-              [ -z "$newest" ] || [ "$newest" = "$k" ] || echo "needs=kernel $newest is installed, $k runs"
+              echo "kernel=$(uname -r)"
+              for f in /boot/vmlinuz-[0-9]* /boot/Image-[0-9]*; do
+                [ ! -e "$f" ] || echo "installed=${f#*-}"
+              done
               ! command -v dnf > /dev/null || case $(dnf -q needs-restarting -r 2>/dev/null) in
               *"Reboot is required"*) echo "needs=dnf says so" ;;
               esac
@@ -111,17 +107,26 @@ public record BootState(
                 all.put(unit.get("Id"), Unit.of(unit));
             }
         }
-        List<String> needs =
-                lines.subList(0, units).stream()
-                        .filter(l -> l.startsWith("needs="))
-                        .map(l -> l.substring("needs=".length()))
-                        .toList();
+        List<String> header = lines.subList(0, units);
+        List<String> needs = new ArrayList<>(values(header, "needs="));
+        String running = said.getOrDefault("kernel", "");
+        KernelRelease.parse(running)
+                .replacement(values(header, "installed="))
+                .ifPresent(newest ->
+                        needs.add("kernel " + newest + " is installed, " + running + " runs"));
         return new BootState(
                 said.get("boot"),
                 said.getOrDefault("me", "").equals("0"),
                 said.getOrDefault("system", ""),
                 needs,
                 all);
+    }
+
+    private static List<String> values(List<String> lines, String prefix) {
+        return lines.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .toList();
     }
 
     BootState needing(String why) {
