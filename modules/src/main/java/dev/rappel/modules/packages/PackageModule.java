@@ -232,7 +232,13 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                         "the host's sources no longer have " + old.get().replace("=", " "));
             }
             boolean kept = before.configured().contains(one.name());
-            back.add(old.orElse((kept ? "~" : "-") + one.name()));
+            back.add(
+                    old.map(spec -> one.after().isEmpty() ? "+" + spec : spec)
+                            .orElseGet(() ->
+                                    (kept ? "~" : "-")
+                                            + one.name()
+                                            + "="
+                                            + one.after().orElseThrow()));
         }
         return new Undo.Steps(
                 List.of(new Step.Run(script("back", call.args().deadline(), "", call, back))));

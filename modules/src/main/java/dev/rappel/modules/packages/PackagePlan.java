@@ -8,10 +8,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The packages that a host's own tool would change.
@@ -68,19 +70,35 @@ public record PackagePlan(
                     one,
                     (first, last) -> new Changed(one.name(), first.before(), last.after()));
         }
-        Map<String, Changed> left = new LinkedHashMap<>();
-        changes.forEach(change -> left.put(change.name(), change));
+        Map<String, List<Changed>> left =
+                changes.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Changed::name, LinkedHashMap::new, Collectors.toList()));
         for (Changed there : made.values()) {
-            Optional<Changed> own = Optional.ofNullable(left.remove(there.name()));
-            Optional<String> wanted = args.wanted(there, own);
+            List<Changed> own = Objects.requireNonNullElse(left.remove(there.name()), List.of());
+            if (own.size() > 1) {
+                // Versions that are installed side by side, such as kernels, change independently.
+                left.put(
+                        there.name(),
+                        own.stream().filter(change -> !earlier.contains(change)).toList());
+                continue;
+            }
+            Optional<String> wanted = args.wanted(there, own.stream().findFirst());
             if (!wanted.equals(there.after())) {
-                left.put(there.name(), new Changed(there.name(), there.after(), wanted));
+                left.put(there.name(), List.of(new Changed(there.name(), there.after(), wanted)));
             }
         }
         Set<String> sources = new HashSet<>(available);
         earlier.forEach(
                 one -> one.after().ifPresent(version -> sources.add(one.name() + "=" + version)));
-        return new PackagePlan(root, List.copyOf(left.values()), sources, configured, stale, units);
+        return new PackagePlan(
+                root,
+                left.values().stream().flatMap(List::stream).toList(),
+                sources,
+                configured,
+                stale,
+                units);
     }
 
     /** apt-get -s: {@code Inst curl [7.88.1-10] (7.88.1-10+deb12u5 Debian:12.5/stable [amd64])}. */
@@ -140,7 +158,9 @@ public record PackagePlan(
                 switch (plan.stream().filter(l -> l.startsWith("tool=")).findFirst().orElse("")) {
                     case "tool=apt" -> apt(plan);
                     case "tool=zypper" -> zypper(String.join("\n", plan));
-                    default -> dnf(plan, installed);
+                    // Installing and upgrading are simulated separately, and may share a
+                    // dependency.
+                    default -> dnf(plan, installed).stream().distinct().toList();
                 };
         for (Map<String, String> found : solvables(String.join("\n", rest))) {
             if (!found.getOrDefault("repository", "").equals("(System Packages)")) {
@@ -156,8 +176,9 @@ public record PackagePlan(
         String why =
                 reply.lines().stream()
                         .filter(line -> line.matches("(E|Error): .*"))
+                        // dnf reports skipped repositories as errors too, before the fatal one.
+                        .reduce((first, next) -> first.startsWith("E:") ? first : next)
                         .map(line -> line.substring(line.indexOf(' ') + 1))
-                        .findFirst()
                         .or(() -> xmlError(reply.out()))
                         .or(() -> reply.lastLines().stream().reduce((_, last) -> last))
                         .orElse("status " + reply.status());

@@ -30,13 +30,20 @@ asks() {
     -maxdepth 0 -newermt "$stale seconds ago" 2>/dev/null)" ]
 }
 
+# Whether the rpm version $1 matches the pattern $2, in which the epoch is optional.
+matches() {
+  # shellcheck disable=SC2254 # a pattern
+  case $1 in $2 | *:$2) ;; *) return 1 ;; esac
+}
+
 # Whether a package is installed, in its version where $1 names one.
 has() {
   if [ $tool != apt ]; then
     case $1 in
     *=*'*')
-      v=$(rpm -q --qf '%{EPOCHNUM}:%{VERSION}-%{RELEASE}' "${1%%=*}") || return
-      case $v in ${1#*=} | *:${1#*=}) ;; *) return 1 ;; esac
+      versions=$(rpm -q --qf '%{EPOCHNUM}:%{VERSION}-%{RELEASE}\n' "${1%%=*}") || return
+      for v in $versions; do ! matches "$v" "${1#*=}" || return 0; done
+      return 1
       ;;
     *=*) rpm -q --quiet "${1%%=*}-${1#*=}" ;;
     *) rpm -q --quiet "$1" ;;
@@ -52,7 +59,8 @@ has() {
 
 # Whether anything of a package is there, if only half of it.
 begun() {
-  [ $tool = apt ] || { has "$1"; return; }
+  # Older versions of rpm -q do not accept an epoch.
+  [ $tool = apt ] || { has "$(echo "$1" | sed 's/=[0-9]*:/=/')"; return; }
   case $(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null) in '' | not-installed | config-files) return 1 ;; esac
 }
 
@@ -83,21 +91,46 @@ apt() {
   absent) [ -z "$want" ] || apt-get "$@" ${PURGE:+--purge} remove $want ;;
   esac
 }
+# Runs dnf or yum. A simulation succeeds if it gets as far as the prompt, whatever errors it has printed on the way,
+# as it does for a repository with skip_if_unavailable.
+run_dnf() {
+  [ "$1" = --assumeno ] || { "$tool" "$@"; return; }
+  # yum 3 would save the declined transaction in /tmp.
+  [ "$tool" != yum ] || set -- --setopt=autosavets=false "$@"
+  output=$("$tool" "$@" 2>&1)
+  case $?/$output in
+  0/* | *'Operation aborted'* | *'Exiting on user '[Cc]ommand*) printf '%s\n' "$output" ;;
+  *) printf '%s\n' "$output" >&2; return 1 ;;
+  esac
+}
 dnf_() {
   # An rpm and its version have a hyphen between them.
   want=$(echo "$want" | tr = -)
   if [ -n "$want" ]; then
-    # A simulation always ends with an error, and the other half is to be seen too.
-    if [ $state = absent ]; then $tool "$@" remove $want; else $tool "$@" $more install $want; fi ||
-      [ "$1" = --assumeno ] || return
+    if [ $state = absent ]; then run_dnf "$@" remove $want; else run_dnf "$@" $more install $want; fi || return
   fi
   case $there in
-  ' *') $tool "$@" $more upgrade ;;
-  ?*) $tool "$@" $more upgrade $there ;;
+  ' *') run_dnf "$@" $more upgrade ;;
+  ?*) run_dnf "$@" $more upgrade $there ;;
   esac
+}
+# zypper has no wildcards in versions. Prints name=prefix* with the newest matching version, and anything else unchanged.
+resolve_version() {
+  newest=
+  case $1 in *=*'*')
+    for v in $(zypper --non-interactive --xmlout search --details --match-exact --type package "${1%%=*}" |
+      sed -n 's/.*<solvable .* edition="\([^"]*\)".*/\1/p'); do
+      matches "$v" "${1#*=}" || matches "0:$v" "${1#*=}" || continue
+      [ -z "$newest" ] || [ "$(zypper --terse versioncmp "$v" "$newest")" -gt 0 ] || continue
+      newest=$v
+    done
+    ;;
+  esac
+  echo "${newest:+${1%%=*}=}${newest:-$1}"
 }
 zypper_() {
   [ -n "$want$there" ] || return 0
+  want=$(for n in $want; do resolve_version "$n"; done)
   agree="--auto-agree-with-licenses $more"
   # A version that is named may be older than the one that is there.
   case $want in *=*) agree="$agree --oldpackage" ;; esac
@@ -153,17 +186,16 @@ look_apt() {
   [ -z "$new" ] || dpkg-query -W -f 'state ${Package} ${db:Status-Status}\n' $new 2>/dev/null
 }
 refresh() {
-  if [ $tool = zypper ]; then zypper -q --non-interactive refresh; else $tool -q makecache; fi > /dev/null
+  # Without being told to, dnf 5 and yum 3 keep metadata that has not expired.
+  case $tool in
+  zypper) zypper -q --non-interactive refresh ;;
+  dnf) dnf -q --refresh makecache ;;
+  yum) yum -q clean expire-cache && yum -q makecache ;;
+  esac > /dev/null
 }
 look_dnf() {
   ! asks || refresh || exit
-  plan=$(dnf_ --assumeno 2>&1)
-  rc=$?
-  case $rc/$plan in
-  *'Error: '*) printf '%s\n' "$plan" >&2; exit 1 ;;
-  0/* | *'Operation aborted'*) ;;
-  *) printf '%s\n' "$plan" >&2; exit $rc ;;
-  esac
+  plan=$(dnf_ --assumeno) || exit
   printf '%s\ncan be had\n' "$plan"
   all=$(printf '%s\n' "$plan" | sed -n 's/^ \([A-Za-z0-9][^ ]*\).*/\1/p')
   [ -n "$all" ] || return 0
@@ -182,10 +214,12 @@ look_zypper() {
   [ -z "$all" ] || [ "$there" = ' *' ] || zypper --non-interactive --xmlout search --details --match-exact $all
 }
 
-# Brings packages back: name=version to that one, -name away, ~name away but for its configuration.
+# Rolls packages back: name=version returns to that version, +name=version is installed again, -name=version is removed,
+# and ~name=version is removed but for its configuration. rpm keeps several versions of a kernel, so the version matters.
 back() {
-  old= names= gone= rest=
+  old= names= gone= rest= removed=
   for n in "$@"; do
+    case $tool/$n in apt/[-~]*) n=${n%%=*} ;; */+*) n=${n#+} removed="$removed $n" ;; esac
     case $n in
     -*) ! begun "${n#-}" || gone="$gone ${n#-}" ;;
     '~'*) ! begun "${n#?}" || rest="$rest ${n#?}" ;;
@@ -212,9 +246,12 @@ back() {
     ;;
   *)
     for n in $old; do
-      if has "${n%%=*}"; then $tool -y downgrade "${n%%=*}-${n#*=}"; else $tool -y install "${n%%=*}-${n#*=}"; fi || return
+      verb=install
+      case "$removed " in *" $n "*) ;; *) ! has "${n%%=*}" || verb=downgrade ;; esac
+      # With a limit, restoring one kernel would remove another.
+      "$tool" -y --setopt=installonly_limit=0 "$verb" "${n%%=*}-${n#*=}" || return
     done
-    [ -z "$gone" ] || $tool -y remove $gone
+    [ -z "$gone" ] || $tool -y remove $(echo "$gone" | tr = -)
     ;;
   esac
 }

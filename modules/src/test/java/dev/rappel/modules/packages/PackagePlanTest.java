@@ -79,4 +79,15 @@ class PackagePlanTest {
         assertThat(left("app", PackageArguments.State.LATEST, List.of(INSTALLED), INSTALLED, back))
                 .containsExactly(changed("app", "1", "2"));
     }
+
+    @Test
+    void versions_that_are_installed_side_by_side_change_independently() {
+        PackagePlan.Changed added = changed("kernel", "", "4");
+        PackagePlan.Changed removed = changed("kernel", "1", "");
+        List<PackagePlan.Changed> observed = List.of(added, removed);
+        assertThat(left("*", PackageArguments.State.LATEST, observed)).isEqualTo(observed);
+        assertThat(left("*", PackageArguments.State.LATEST, observed, added, removed)).isEmpty();
+        assertThat(left("other", PackageArguments.State.PRESENT, List.of(), added, removed))
+                .isEmpty();
+    }
 }

@@ -152,7 +152,7 @@ class PackagesHereTest {
         Files.delete(folder.resolve("dpkg/status"));
         tool("dnf", "echo \"$*\" >> HERE/asked");
         Rounds.run(host, packages, call("{name: [], update_cache: true}"));
-        assertThat(asked()).containsExactly("-q makecache");
+        assertThat(asked()).containsExactly("-q --refresh makecache");
         assertThat(Rounds.diff(host, packages, call("{name: [], cache_valid_time: 3600}")))
                 .isInstanceOf(Change.None.class);
     }
@@ -218,5 +218,34 @@ class PackagesHereTest {
     @Test
     void a_new_package_disrupts_nothing() throws Exception {
         assertThat(plannedWithActiveUnits("{name: [tool]}").disrupts()).isFalse();
+    }
+
+    @Test
+    void a_transaction_that_yum_3_declines_is_a_plan() throws Exception {
+        Files.delete(folder.resolve("dpkg/status"));
+        tool("rpm", "exit 1");
+        tool(
+                "yum",
+                "printf 'Installing:\\n tool noarch 2.0-1 lab 1 k\\nExiting on user Command\\n'; exit 1");
+        assertThat(plannedWithActiveUnits("{name: [tool]}").description()).isEqualTo("tool 2.0-1");
+    }
+
+    @Test
+    void the_error_of_a_skipped_repository_neither_fails_the_plan_nor_hides_another()
+            throws Exception {
+        Files.delete(folder.resolve("dpkg/status"));
+        tool("rpm", "[ \"$3\" = installed ]");
+        tool(
+                "dnf",
+                """
+                echo "Error: Failed to download metadata for repo 'extra'" >&2
+                case $* in *"install typo") echo 'Error: Unable to find a match: typo' >&2; exit 1 ;; esac
+                """);
+        assertThat(Rounds.diff(host, packages, call("{name: [installed], state: latest}")))
+                .isInstanceOf(Change.None.class);
+        assertThatThrownBy(() ->
+                        Rounds.diff(
+                                host, packages, call("{name: [installed, typo], state: latest}")))
+                .hasStackTraceContaining("Unable to find a match: typo");
     }
 }
