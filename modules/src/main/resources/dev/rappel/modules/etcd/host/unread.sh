@@ -1,17 +1,50 @@
-# Sets unread to files of a unit that systemd has not read. It does not say itself that it must be told to where a unit
-# gets its first drop-in, or a file in place of its package's. $1 the unit, $2 its file, $3 its drop-ins
+# Sets unread to the files of a unit that systemd would load but has not. NeedDaemonReload misses a unit's first drop-in,
+# and a file in /etc that overrides a package's. An overriding unit file comes first; each drop-in follows a space.
+# $1 the unit's names, $2 its FragmentPath, $3 its DropInPaths
+# shellcheck shell=sh
 unread() {
-  unread=
-  f=/etc/systemd/system/$1
-  case $2 in /usr/* | /lib/*) if [ -f "$f" ] && ! [ "$f" -ef "$2" ]; then unread=$f; fi ;; esac
-  for d in "/etc/systemd/system/$1.d" "/etc/systemd/system/${1%%@*}@.service.d"; do
-    # Of a folder that it knows it says so itself, and names it by the place where it really is (systemd's
-    # shared/dropin.c, unit_file_add_dir).
-    for f in $3; do if [ "${f%/*}" -ef "$d" ]; then continue 2; fi; done
-    for f in "$d"/*.conf; do
-      # Of two with one name that of the unit itself counts, not its template's.
-      case " $3$unread " in *"/${f##*/} "*) if [ "$d" != "/etc/systemd/system/$1.d" ]; then continue; fi ;; esac
-      if [ -f "$f" ]; then unread="$unread $f"; fi
+  unread='' override=''
+  for unit_name in $1; do
+    unit_type=${unit_name##*.}
+    template=${unit_name%%@*}@.$unit_type
+    for scope in "$unit_name" "$template" "$unit_type"; do
+      for f in "/etc/systemd/system/$scope" "/run/systemd/system/$scope"; do
+        [ -f "$f" ] || continue
+        case $2 in
+        /usr/* | /lib/* | /run/systemd/generator/* | /run/systemd/generator.late/*)
+          # shellcheck disable=SC3013 # dash, bash and busybox have -ef
+          [ "$f" -ef "$2" ] || override=${override:-$f}
+          ;;
+        esac
+        break
+      done
+      shadowed=' '
+      for f in "/etc/systemd/system/$scope.d"/*.conf "/run/systemd/system/$scope.d"/*.conf \
+        "/usr/lib/systemd/system/$scope.d"/*.conf; do
+        case $shadowed in *" ${f##*/} "*) continue ;; esac
+        [ -f "$f" ] || [ -L "$f" ] || continue
+        shadowed="$shadowed${f##*/} "
+        [ -f "$f" ] || continue
+        case " $3 " in
+        *" $f "* | *" ${f#/usr} "*) ;;
+        *"/$scope.d/${f##*/} "*) is_loaded "$f" "$3" || unread="$unread $f" ;;
+        # The unit's own drop-in in /etc overrides that of its template or type.
+        *"/$template.d/${f##*/} "* | *"/$unit_type.d/${f##*/} "*)
+          [ "${f%/*}" != "/etc/systemd/system/$unit_name.d" ] || is_loaded "$f" "$3" || unread="$unread $f"
+          ;;
+        *"/${f##*/} "*) ;;
+        *) unread="$unread $f" ;;
+        esac
+      done
     done
   done
+  unread=$override$unread
+}
+# Whether $1 is one of the files in $2. systemd reports a drop-in by the real path of its directory.
+is_loaded() {
+  for loaded_file in $2; do
+    # shellcheck disable=SC3013 # as above
+    if [ "$1" -ef "$loaded_file" ]; then return 0; fi
+  done
+  return 1
 }
