@@ -13,5 +13,5 @@ reply: |
 acts:
   - kind: CREATE
     subject: '/srv/app/f'
-    description: 'new, 1 byte, 0644'
+    description: 'new, 1 byte, 0644, root:root'
 undo: steps

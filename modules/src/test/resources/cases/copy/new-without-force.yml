@@ -13,5 +13,5 @@ reply: |
 acts:
   - kind: CREATE
     subject: '/srv/app.conf'
-    description: 'new, 9 bytes, 0644'
+    description: 'new, 9 bytes, 0644, root:root'
 undo: steps

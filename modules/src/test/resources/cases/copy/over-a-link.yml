@@ -12,5 +12,5 @@ reply: |
 acts:
   - kind: CHANGE
     subject: '/srv/f'
-    description: 'replaces a link to /srv/g with a file, 1 byte, 0644'
+    description: 'replaces a link to /srv/g with a file, 1 byte, 0644, root:root'
 undo: steps

@@ -5,7 +5,7 @@ args:
   owner: app
 reply: |
   me 0:0:root:root
-  owner 998:997
+  owner 998:997:staff
   group 
   at none
   above folder yes L3Nydg==
@@ -13,5 +13,5 @@ reply: |
 acts:
   - kind: CREATE
     subject: '/srv/app'
-    description: 'new folder, 0750, app'
+    description: 'new folder, 0750, app:staff'
 undo: steps

@@ -20,6 +20,6 @@ reply: |
   note=aa pp
   print=pp
 acts:
-  - {kind: CREATE, subject: /etc/systemd/system/app.service.d/a.conf, description: new}
+  - {kind: CREATE, subject: /etc/systemd/system/app.service.d/a.conf, description: 'new, 0644, root:root'}
   - {kind: INTERRUPT, subject: app.service, description: restart}
 undo: steps

@@ -13,5 +13,5 @@ reply: |
 acts:
   - kind: CREATE
     subject: '/srv/app.conf'
-    description: 'new, 6 bytes, 0640'
+    description: 'new, 6 bytes, 0640, root:root'
 undo: steps

@@ -14,7 +14,8 @@ record FileOwnership(
         @Doc("The user that owns it; where it is left out, one that is there keeps its owner.")
                 @ExampleValue("root")
                 Optional<String> owner,
-        @Doc("The group that owns it; where it is left out, one that is there keeps its group.")
+        @Doc(
+                        "The group that owns it; where it is left out, one that is there keeps its group, and a new one gets the primary group of `owner`.")
                 @ExampleValue("app")
                 Optional<String> group,
         @Doc("The permission bits; where they are left out, one that is there keeps its own.")
@@ -110,13 +111,13 @@ record FileOwnership(
         return words;
     }
 
-    /** The rights of a new file in words: the mode, and the owner where one is named. */
-    String words(PathEntry.Owned owned) {
-        String words = FileMode.octal(owned.mode());
-        if (owner.isPresent() || group.isPresent()) {
-            words += ", " + owned.user() + group.map(g -> ":" + g).orElse("");
-        }
-        return words;
+    /** The mode, owner and group of a new file, as a plan shows them. */
+    static String describe(PathEntry.Owned owned) {
+        return FileMode.octal(owned.mode())
+                + ", "
+                + owned.user()
+                + ":"
+                + (owned.group().isEmpty() ? Long.toString(owned.gid()) : owned.group());
     }
 
     /** The obstacle of a path that earlier tasks lead elsewhere, or fill with what nobody knows. */

@@ -58,7 +58,7 @@ record FilePlacement(
         boolean same = isWanted(state.at());
         List<String> words = new ArrayList<>();
         if (!same) {
-            words.add(contentWords(state.at(), after));
+            words.add(contentWords(state.at(), withInheritedGroup(state, after)));
         }
         if (state.at() instanceof PathEntry.Plain plain) {
             words.addAll(FileOwnership.differences(plain.owned(), after));
@@ -192,10 +192,25 @@ record FilePlacement(
                 : rights.fresh(state, plain.owned().mode());
     }
 
+    private boolean needsChown(PathState state, PathEntry.Owned after) {
+        return after.uid() != state.me().uid()
+                || after.gid() != state.me().gid()
+                || (rights.group().isPresent() && state.above().inheritedGroup().isPresent());
+    }
+
+    /** Without a chown, a file in a setgid directory gets the directory's group. */
+    private PathEntry.Owned withInheritedGroup(PathState state, PathEntry.Owned after) {
+        return state.above()
+                .inheritedGroup()
+                .filter(_ -> !needsChown(state, after))
+                .map(group -> after.group(group.gid(), group.group()))
+                .orElse(after);
+    }
+
     private String contentWords(PathEntry before, PathEntry.Owned after) {
         String size = content.words();
         if (before instanceof PathEntry.Absent) {
-            return "new, " + size + ", " + rights.words(after);
+            return "new, " + size + ", " + FileOwnership.describe(after);
         }
         if (!(before instanceof PathEntry.Plain plain)) {
             return "replaces "
@@ -203,7 +218,7 @@ record FilePlacement(
                     + " with a file, "
                     + size
                     + ", "
-                    + rights.words(after);
+                    + FileOwnership.describe(after);
         }
         if (isSecret(before)) {
             return "content, secret";
@@ -258,13 +273,13 @@ record FilePlacement(
         if (state.at() instanceof PathEntry.Plain) {
             steps.add(PathChangeSteps.keep(dest));
         }
-        boolean mine = after.uid() == state.me().uid() && after.gid() == state.me().gid();
+
         HostPath target = validate.isPresent() ? dest.unproven() : dest;
         steps.add(
                 content.put(
                         target,
                         after,
-                        mine ? Optional.empty() : Optional.of(after.ids()),
+                        needsChown(state, after) ? Optional.of(after.ids()) : Optional.empty(),
                         target.equals(dest)));
         if (validate.isPresent()) {
             String[] words =

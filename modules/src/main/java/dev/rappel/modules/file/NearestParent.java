@@ -13,6 +13,7 @@ import java.util.OptionalLong;
  * @param mounted whether something is mounted at the path itself, so that nothing can take its
  *     place
  * @param free the bytes that the user may still fill there; empty where that was not asked for
+ * @param inheritedGroup the group that new files get, if the directory is setgid
  */
 record NearestParent(
         HostPath path,
@@ -21,12 +22,32 @@ record NearestParent(
         boolean onlyOwn,
         Optional<HostPath> immutable,
         boolean mounted,
-        OptionalLong free) {
+        OptionalLong free,
+        Optional<PathState.Account> inheritedGroup) {
+
+    private static final int SETGID = 02000;
 
     /** The same file system, and a folder that is made before it is needed. */
     NearestParent folder(HostPath folder, boolean writable) {
         boolean same = folder.equals(path);
         return new NearestParent(
-                folder, true, writable, onlyOwn && same, immutable, mounted && same, free);
+                folder,
+                true,
+                writable,
+                onlyOwn && same,
+                immutable,
+                mounted && same,
+                free,
+                inheritedGroup.filter(_ -> same));
+    }
+
+    /** Returns this directory after it has been given these permissions. */
+    NearestParent with(PathEntry.Owned owned) {
+        Optional<PathState.Account> group =
+                (owned.mode() & SETGID) == 0
+                        ? Optional.empty()
+                        : Optional.of(new PathState.Account(-1, owned.gid(), "", owned.group()));
+        return new NearestParent(
+                path, isFolder, mayWrite, onlyOwn, immutable, mounted, free, group);
     }
 }

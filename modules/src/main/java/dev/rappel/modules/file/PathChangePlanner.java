@@ -137,7 +137,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                         Act.quiet(
                                         Act.Kind.CREATE,
                                         path.text(),
-                                        "new folder, " + args.rights().words(owned),
+                                        "new folder, " + FileOwnership.describe(owned),
                                         PathChangeSteps.folder(path, owned))
                                 .having(List.of(new FileEffect.FolderMade(path, owned)));
                 yield some(act, state.at(new PathEntry.Folder(owned)));
@@ -194,7 +194,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
             if (words.isEmpty()) {
                 said.addAll(FileOwnership.differences(now, then));
             } else {
-                said.add("owner " + then.user());
+                said.add(then.user() + ":" + then.group());
             }
             Optional<FileOwnership.Obstacle> forbidden =
                     FileOwnership.forbidden(path, now, then, state);

@@ -113,6 +113,7 @@ final class PathPrediction {
                 }
                 if (place.equals(state.above().path())) {
                     opened(rights.letsWrite(state.me()));
+                    state = state.above(state.above().with(rights));
                 }
             }
             case FileEffect.RightsSetWithin(HostPath folder, String owner) -> {
@@ -207,7 +208,11 @@ final class PathPrediction {
             shared = shared.parent();
         }
         if (shared.depth() > state.above().path().depth()) {
-            state = state.above(shared, rights.letsWrite(state.me()));
+            state =
+                    state.above(
+                            state.above()
+                                    .folder(shared, rights.letsWrite(state.me()))
+                                    .with(rights));
         }
     }
 
@@ -252,6 +257,7 @@ final class PathPrediction {
                         ? own.group()
                         : state.group()
                                 .filter(g -> g.gid() == gid)
+                                .or(() -> state.owner().filter(o -> o.gid() == gid))
                                 .map(PathState.Account::group)
                                 .or(() ->
                                         first.filter(f -> f.gid() == gid)

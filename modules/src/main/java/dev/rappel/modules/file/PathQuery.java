@@ -67,7 +67,7 @@ record PathQuery(
                       n=${n%% *}
                       case $n in
                       *"("*")") m=${n#*"("} m=${m%")"} n=${n%%"("*} ;;
-                      *"("*) m=$(id -un 2>/dev/null) n=${n%%"("*} ;;
+                      *"("*) m=${i#*"$1="} m=${m#*"("} m=${m%%")"*} n=${n%%"("*} ;;
                       *) m= ;;
                       esac
                     }
@@ -109,7 +109,7 @@ record PathQuery(
                       # Whose it is already needs not be looked up.
                       ou=${s%%:*} og=${s#*:}
                       og=${og%%:*}
-                      gg=$og
+                      gg=$og gn=$group
                     else
                       case $owner in
                       '') ;;
@@ -124,7 +124,7 @@ record PathQuery(
                       *) gg=$group ;;
                       esac
                     fi
-                    say "owner $ou:$og"
+                    say "owner $ou:$og:$gn"
                     say "group $gg"
                     a=$p
                     while :; do
@@ -138,6 +138,7 @@ record PathQuery(
                     r=${a%/}$r
                     [ -z "$look" ] || r=$(readlink -f -- "$p")
                     [ "$r" = "$1" ] || say "place $(printf '%s' "$r" | b64)"
+                    [ ! -g "$a" ] || say "setgid $(stat -c %g:%G -- "$a")"
                     if [ -d "$a" ]; then k=folder; else k=other; fi
                     if [ ! -w "$a" ] || [ ! -x "$a" ]; then w=no
                     elif [ -k "$a" ] && [ ! -O "$a" ] && [ "$u" != 0 ]; then w=own
@@ -298,7 +299,8 @@ record PathQuery(
                         said.containsKey("mounted"),
                         said.containsKey("free")
                                 ? OptionalLong.of(Long.parseLong(need(said, "free")))
-                                : OptionalLong.empty()),
+                                : OptionalLong.empty(),
+                        Optional.ofNullable(said.get("setgid")).map(PathQuery::group)),
                 me,
                 owner(need(said, "owner")),
                 rights.group()
@@ -312,9 +314,17 @@ record PathQuery(
 
     private Optional<PathState.Account> owner(String ids) {
         String[] parts = ids.split(":", -1);
+        String group = parts.length > 2 && !parts[2].isEmpty() ? parts[2] : parts[1];
         return rights.owner()
                 .map(name ->
-                        new PathState.Account(number(parts[0]), number(parts[1]), name, parts[1]));
+                        new PathState.Account(number(parts[0]), number(parts[1]), name, group));
+    }
+
+    /** Parses {@code gid:name}. */
+    private static PathState.Account group(String text) {
+        String[] parts = text.split(":", -1);
+        return new PathState.Account(
+                -1, number(parts[0]), "", parts[1].equals("UNKNOWN") ? parts[0] : parts[1]);
     }
 
     private static long number(String text) {

@@ -78,7 +78,10 @@ record PathState(
     }
 
     PathState above(HostPath folder, boolean writable) {
-        NearestParent other = above.folder(folder, writable);
+        return above(above.folder(folder, writable));
+    }
+
+    PathState above(NearestParent other) {
         return new PathState(
                 place, at, other, me, owner, group, within, withinCut, withinLater, source);
     }

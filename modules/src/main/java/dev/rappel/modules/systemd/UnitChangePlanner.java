@@ -274,7 +274,7 @@ final class UnitChangePlanner {
         return new Act(
                 there ? Act.Kind.CHANGE : Act.Kind.CREATE,
                 "/etc/systemd/system/" + state.unit() + ".d/" + name,
-                there ? "content" : "new",
+                there ? "content" : "new, 0644, root:root",
                 Optional.of(
                         new Act.Difference(
                                 call.text("drop_ins", old), call.text("drop_ins", text))),

@@ -26,6 +26,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,8 @@ class FilesHereTest {
         assertThat(made).hasContent("one\ntwo\n");
         assertThat(mode(made)).isEqualTo("rw-r-----");
         assertThat(round.acts().getFirst().kind()).isEqualTo(Act.Kind.CREATE);
-        assertThat(round.acts().getFirst().description()).isEqualTo("new, 8 bytes, 0640");
+        assertThat(round.acts().getFirst().description())
+                .isEqualTo("new, 8 bytes, 0640, " + ownership(made));
         Rounds.undo(host, round.undo());
         Rounds.undo(host, round.undo());
         assertThat(names()).isEmpty();
@@ -468,7 +470,7 @@ class FilesHereTest {
         var made = Rounds.run(host, copy, call);
         assertThat(dest).hasContent("7").isExecutable();
         assertThat(made.acts().getFirst().description())
-                .isEqualTo("new, from " + source + ", 0755");
+                .isEqualTo("new, from " + source + ", 0755, " + ownership(dest));
         assertThat(Rounds.diff(host, copy, call)).isInstanceOf(Change.None.class);
         Files.writeString(source, "8");
         assertThatThrownBy(() -> Rounds.run(host, copy, call))
@@ -759,5 +761,10 @@ class FilesHereTest {
                 .isInstanceOf(Change.Some.class);
         assertThat(planned(copy, content("run/b/f", "x", "0644"), planned))
                 .isInstanceOf(Change.Some.class);
+    }
+
+    private static String ownership(Path path) throws IOException {
+        PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
+        return attributes.owner().getName() + ":" + attributes.group().getName();
     }
 }
