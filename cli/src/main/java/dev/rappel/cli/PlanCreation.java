@@ -149,7 +149,8 @@ final class PlanCreation implements AutoCloseable {
             made = made.without(unreachable.keySet());
         }
         long start = System.nanoTime();
-        PlaybookSession.Planned planned = made.plan(newId(), asked);
+        PlaybookSession.Planned planned =
+                made.plan(newId(), asked, List.copyOf(unreachable.keySet()));
         return new Result.Made(
                 planned.plan(),
                 planned.world(),

@@ -10,6 +10,7 @@ import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.StrategyHostSorter;
 import dev.rappel.engine.playbook.Play;
 import dev.rappel.engine.playbook.Playbook;
 import dev.rappel.engine.ssh.HostConnections;
@@ -115,9 +116,14 @@ record PlaybookSession(
         return all;
     }
 
-    Planned plan(String id, PlanRequest asked) throws Failure, InterruptedException {
+    /**
+     * @param unreachable the hosts that were left out because they cannot be reached
+     */
+    Planned plan(String id, PlanRequest asked, List<String> unreachable)
+            throws Failure, InterruptedException {
         Instant made = Instant.now();
-        Session.Planned planned = engine().plan(reading.playbooks());
+        Session.Planned planned =
+                engine().plan(reading.playbooks(), new StrategyHostSorter(inventory), unreachable);
         List<PlayPlan> plays = planned.plays();
         return new Planned(
                 new Plan(

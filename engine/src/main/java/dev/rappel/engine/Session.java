@@ -42,7 +42,15 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
 
     public Planned plan(List<Playbook> playbooks, HostSorter order)
             throws Failure, InterruptedException {
-        Planner planner = new Planner(inventory, calls, hosts, order, forks);
+        return plan(playbooks, order, List.of());
+    }
+
+    /**
+     * @param unreachable the hosts that were left out of the plays because they cannot be reached
+     */
+    public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable)
+            throws Failure, InterruptedException {
+        Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks);
         return new Planned(plays, planner.world(), planner.speaks());
     }

@@ -70,6 +70,14 @@ public interface HostAccess {
     }
 
     /**
+     * The hosts that the plan leaves out because they cannot be reached. Empty during a run, whose
+     * hosts the plan has fixed.
+     */
+    default List<String> unreachableHosts() {
+        return List.of();
+    }
+
+    /**
      * Whether only a plan is made: then no task changes what another one sees, and what was seen a
      * moment ago need not be looked at again. Nothing else may depend on it.
      */

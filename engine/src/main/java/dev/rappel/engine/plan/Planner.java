@@ -35,6 +35,7 @@ public final class Planner {
     private final Hosts hosts;
     private final HostSorter ordering;
     private final int forks;
+    private final List<String> unreachable;
     private final Parallel parallel;
     private final LearnedValues world = new LearnedValues();
     private final Map<String, List<Act>> planned = new HashMap<>();
@@ -57,7 +58,13 @@ public final class Planner {
      * @param forks how many hosts are worked on at the same time
      */
     public Planner(
-            Inventory inventory, CallResolver calls, Hosts hosts, HostSorter ordering, int forks) {
+            Inventory inventory,
+            CallResolver calls,
+            Hosts hosts,
+            HostSorter ordering,
+            int forks,
+            List<String> unreachable) {
+        this.unreachable = List.copyOf(unreachable);
         this.inventory = inventory;
         this.calls = calls;
         this.hosts = hosts;
@@ -123,7 +130,8 @@ public final class Planner {
                                 .seen(
                                         hosts.to(host, rights),
                                         rights,
-                                        () -> together(host, rights, parts)),
+                                        () -> together(host, rights, parts),
+                                        unreachable),
                 partition -> tiers(play, partition));
     }
 
@@ -381,7 +389,8 @@ public final class Planner {
                         known.seen(
                                 hosts.to(ready.on(), ready.rights()),
                                 ready.rights(),
-                                () -> together(ready.on(), ready.rights(), parts));
+                                () -> together(ready.on(), ready.rights(), parts),
+                                unreachable);
         PlannedCallResult turn =
                 PlannedCallResult.make(
                         ready,

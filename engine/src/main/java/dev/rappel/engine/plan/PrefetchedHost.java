@@ -135,8 +135,17 @@ final class PrefetchedHost {
     }
 
     /** The host as a planned task sees it: it is not asked again what it was asked ahead. */
-    HostAccess seen(HostAccess access, RunAs rights, HostAccessWithPeers.Together together) {
+    HostAccess seen(
+            HostAccess access,
+            RunAs rights,
+            HostAccessWithPeers.Together together,
+            List<String> unreachable) {
         return new HostAccessWithPeers(access, together) {
+            @Override
+            public List<String> unreachableHosts() {
+                return unreachable;
+            }
+
             @Override
             public boolean isPlanning() {
                 return true;
