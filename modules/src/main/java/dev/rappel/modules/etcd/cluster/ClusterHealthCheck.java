@@ -184,6 +184,7 @@ public final class ClusterHealthCheck {
     /** The step that has to come before a member is added; empty for none. */
     private static String afterDowngrade(ClusterState state) {
         return downgrade(state)
+                .filter(_ -> state.voters().size() != 2) // then the join cancels it
                 .map(d ->
                         "once the downgrade is over, or called off"
                                 + MinorVersion.parse(d.target())
@@ -255,8 +256,7 @@ public final class ClusterHealthCheck {
                                                             + MemberStatus.hex(
                                                                     a.status().cluster()))
                                             .collect(Collectors.joining(", ")),
-                            "take one cluster at a time with -l, or give the play a strategy with"
-                                    + " partition"));
+                            severalClustersHelp(state)));
         }
         if (clusters.size() > 1) {
             return;
@@ -281,6 +281,22 @@ public final class ClusterHealthCheck {
                                         + " list"));
             }
         }
+    }
+
+    private static String severalClustersHelp(ClusterState state) {
+        return DefaultMembers.in(state).stream()
+                .findFirst()
+                .map(lone ->
+                        ("%1$s runs a single-member etcd on localhost that has data; to make it a member of the other cluster, stop it there"
+                                        + " (systemctl stop %2$s), move its data aside with etcd-replace-member.yml -e etcd_remove=%1$s, then run that playbook without etcd_remove")
+                                .formatted(
+                                        lone.host(),
+                                        state.units()
+                                                .getOrDefault(
+                                                        lone.host(),
+                                                        MemberAccess.OF_MEMBERS.unit())))
+                .orElse(
+                        "take one cluster at a time with -l, or give the play a strategy with partition");
     }
 
     static boolean sameMembers(List<ListedMember> a, List<ListedMember> b) {

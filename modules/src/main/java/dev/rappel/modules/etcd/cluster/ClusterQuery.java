@@ -30,6 +30,20 @@ public final class ClusterQuery {
      */
     public static ClusterState at(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
+        return DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections));
+    }
+
+    /** Whether this host runs only the empty member that a distribution's package starts. */
+    public static boolean runsEmptyDefaultMember(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        ClusterState state = includingDefaultMembers(host, connections);
+        return state.on(host.name()).isPresent()
+                && DefaultMembers.ignoringEmpty(state).on(host.name()).isEmpty();
+    }
+
+    /** Like {@link #at}, but an empty default member is reported as the cluster that it is. */
+    static ClusterState includingDefaultMembers(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
         if (!host.isPlanning()) {
             return now(host, connections);
         }

@@ -31,7 +31,7 @@ public final class ClusterSurvey {
                 return state;
             }
         }
-        ClusterState all = ClusterQuery.at(host, connections);
+        ClusterState all = ClusterQuery.includingDefaultMembers(host, connections);
         Optional<Long> cluster = clusterOf(host, connections, all);
         List<MemberReport> own =
                 all.seen().stream()

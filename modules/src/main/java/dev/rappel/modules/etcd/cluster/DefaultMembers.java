@@ -1,0 +1,48 @@
+package dev.rappel.modules.etcd.cluster;
+
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import java.util.List;
+
+/**
+ * Recognizes the member that a distribution's package starts on installation: a cluster of its own
+ * whose peer URL is on localhost. Pure.
+ */
+final class DefaultMembers {
+    private DefaultMembers() {}
+
+    /** Reports hosts whose default member was never written to as hosts without a member. */
+    static ClusterState ignoringEmpty(ClusterState state) {
+        List<MemberReport.Answered> empty =
+                in(state).stream().filter(member -> member.status().revision() <= 1).toList();
+        return new ClusterState(
+                state.seen().stream()
+                        .map(report ->
+                                report instanceof MemberReport.Answered answered
+                                                && empty.contains(answered)
+                                        ? silent(report.host())
+                                        : report)
+                        .toList(),
+                state.units());
+    }
+
+    /** The default members that run beside a real cluster. */
+    static List<MemberReport.Answered> in(ClusterState state) {
+        List<MemberReport.Answered> found =
+                state.answered().stream().filter(DefaultMembers::isDefault).toList();
+        return found.size() == state.answered().size() ? List.of() : found;
+    }
+
+    private static boolean isDefault(MemberReport.Answered member) {
+        return member.members().size() == 1
+                && !member.members().getFirst().peerUrls().isEmpty()
+                && member.members().getFirst().peerUrls().stream().allMatch(Endpoint::isLocalUrl);
+    }
+
+    private static MemberReport silent(String host) {
+        return new MemberReport.Silent(
+                host,
+                MemberReason.UNKNOWN,
+                "it runs an empty single-member etcd on localhost, as a package starts it",
+                "make it a member of this cluster: etcd-replace-member.yml");
+    }
+}

@@ -1,0 +1,64 @@
+package dev.rappel.modules.etcd.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class DefaultMembersTest {
+    private static final MemberReport REAL = single("h1", 1, "http://10.0.0.1:2380", 1);
+
+    @Test
+    void an_empty_default_member_is_a_host_without_a_member() {
+        ClusterState state = ignoringEmpty(REAL, single("h2", 2, "http://localhost:2380", 1));
+        assertThat(state.silent()).extracting(MemberReport::host).containsExactly("h2");
+        assertThat(ClusterHealthCheck.findings(state))
+                .isEqualTo(ClusterHealthCheck.strangers(state));
+    }
+
+    @Test
+    void one_that_was_written_to_stays_another_cluster() {
+        ClusterState state = ignoringEmpty(REAL, single("h2", 2, "http://localhost:2380", 2));
+        assertThat(ClusterProblem.help(ClusterHealthCheck.findings(state)))
+                .contains("systemctl stop", "etcd_remove=h2");
+    }
+
+    @Test
+    void other_single_members_are_left_alone() {
+        assertThat(ignoringEmpty(single("h2", 2, "http://localhost:2380", 1)).silent()).isEmpty();
+        assertThat(ignoringEmpty(REAL, single("h2", 2, "http://10.0.0.2:2380", 1)).silent())
+                .isEmpty();
+    }
+
+    private static ClusterState ignoringEmpty(MemberReport... reports) {
+        return DefaultMembers.ignoringEmpty(new ClusterState(List.of(reports), Map.of()));
+    }
+
+    private static MemberReport single(String host, long id, String peerUrl, long revision) {
+        return new MemberReport.Answered(
+                host,
+                new MemberStatus(
+                        id,
+                        id,
+                        "3.6.14",
+                        id,
+                        2,
+                        4,
+                        4,
+                        revision,
+                        1,
+                        1,
+                        false,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty()),
+                "3.6.0",
+                List.of(new ListedMember(id, host, List.of(peerUrl), List.of(), false)),
+                List.of(),
+                Optional.empty());
+    }
+}
