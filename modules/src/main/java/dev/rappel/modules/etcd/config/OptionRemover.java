@@ -1,0 +1,33 @@
+package dev.rappel.modules.etcd.config;
+
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Removes options from a member's configuration. An empty value is not the same: etcd reads it as a
+ * list of one item.
+ */
+public final class OptionRemover {
+    private OptionRemover() {}
+
+    /** Removes every occurrence of the options that have a value and whose name matches. */
+    public static ConfigTranslation remove(
+            MemberConfig config, MinorVersion minor, Predicate<String> names) {
+        List<ConfigTranslator.Outcome> outcomes =
+                config.settings().stream()
+                        .map(setting ->
+                                new ConfigTranslator.Outcome(
+                                        setting,
+                                        names.test(setting.name()) && !setting.value().isEmpty(),
+                                        List.of()))
+                        .toList();
+        ConfigFileRewriter rewriter =
+                new ConfigFileRewriter(config, outcomes, List.of(), KnownOptions.of(minor));
+        return new ConfigTranslation(
+                List.of(),
+                rewriter.trouble().stream().toList(),
+                rewriter.trouble().isEmpty() ? rewriter.files() : List.of(),
+                rewriter.flags());
+    }
+}

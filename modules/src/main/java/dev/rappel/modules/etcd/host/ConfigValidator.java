@@ -1,0 +1,45 @@
+package dev.rappel.modules.etcd.host;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.config.FileValueCheck;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Validates a configuration that is not on any disk yet. */
+public final class ConfigValidator {
+    private ConfigValidator() {}
+
+    /**
+     * Returns a reason why etcd would exit at once.
+     *
+     * @param binary an etcd of the same version on {@code host}, which parses {@code flags} without
+     *     starting
+     */
+    public static Optional<String> problem(
+            HostAccess host,
+            String binary,
+            MemberConfig config,
+            MinorVersion minor,
+            List<String> flags)
+            throws Failure, InterruptedException {
+        Optional<String> known =
+                FileValueCheck.mistake(config, minor)
+                        .or(() -> OptionConflicts.of(config).findFirst().map(HostProblem::what));
+        if (known.isPresent()) {
+            return known;
+        }
+        ScriptResult result =
+                host.run(
+                        ScriptFactory.reading(
+                                MemberDiscovery.text("oracle.sh"),
+                                Stream.concat(Stream.of(binary), flags.stream())
+                                        .toArray(String[]::new)));
+        return result.ok() ? Optional.empty() : result.lines().stream().findFirst();
+    }
+}
