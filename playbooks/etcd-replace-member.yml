@@ -23,13 +23,6 @@
         spare_hosts: true
         allow_alarms: true # room is made once all members are back: etcd-defrag.yml
       run_once: true
-      register: health
-
-    - name: No change of version is under way
-      assert:
-        that: health.oldest.minor == health.newest.minor && !health.downgrade
-        fail_msg: members run several versions, or a downgrade is enabled; finish that first, or give it up
-      run_once: true
 
     - name: Remove the lost member
       etcd.lost_member:
@@ -74,3 +67,18 @@
         spare_hosts: true
         allow_alarms: true
       run_once: true
+      register: health
+
+    - name: Warn of a cluster of two
+      debug:
+        msg: the cluster has two voters and stops if either fails; add a host to the group etcd and run this playbook again
+      run_once: true
+      when: health.voters == 2
+
+    - name: Warn of mixed versions
+      debug:
+        msg: >-
+          members run {{health.oldest}} and {{health.newest}}; bring them all to {{health.minor}}
+          with the playbook that upgrades to it or rolls back to it
+      run_once: true
+      when: health.oldest.minor != health.newest.minor

@@ -23,7 +23,7 @@ public record JoinArguments(
                 @ExampleValue("certificates")
                 Optional<Path> certificates,
         @Doc(
-                        "The address at which the other members and clients reach the new one. Where it is"
+                        "The DNS name or IP address at which members and clients reach the new one. Where it is"
                                 + " not given: the one with which its host reaches them.")
                 @DefaultFromVariable("etcd_address")
                 @ExampleValue("10.0.0.14")

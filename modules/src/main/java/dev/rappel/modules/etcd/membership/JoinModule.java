@@ -94,10 +94,16 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         return new ObservationMethod.Direct<>(host -> {
             ClusterState cluster = ClusterQuery.at(host, connections(call));
             Optional<MemberReport.Answered> own = cluster.on(host.name());
-            if (own.filter(a -> !a.status().learner()).isPresent()) {
-                return State.DONE;
-            }
             try {
+                // The first host reports this for the whole play.
+                if (!host.unreachableHosts().isEmpty()
+                        && host.partitionHosts().getFirst().name().equals(host.name())) {
+                    UnreachableHostsCheck.check(
+                            host.unreachableHosts(), leaving(host, call, cluster));
+                }
+                if (own.filter(a -> !a.status().learner()).isPresent()) {
+                    return State.DONE;
+                }
                 return new State(left(host, call, cluster, own), Optional.empty());
             } catch (Failure refused) {
                 if (refused.kind() == Failure.Kind.UNREACHABLE) {
@@ -109,14 +115,22 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         });
     }
 
+    private static MembersToRemove leaving(
+            HostAccess host, ModuleCall<JoinArguments> call, ClusterState cluster)
+            throws Failure, InterruptedException {
+        return MembersToRemove.find(
+                RemovalArguments.names(call.args().leaving()),
+                cluster,
+                LearnerHosts.find(host, cluster, name -> call.on(name).address()));
+    }
+
     private List<Act> left(
             HostAccess host,
             ModuleCall<JoinArguments> call,
             ClusterState cluster,
             Optional<MemberReport.Answered> own)
             throws Failure, InterruptedException {
-        MembersToRemove leaving =
-                MembersToRemove.find(RemovalArguments.names(call.args().leaving()), cluster);
+        MembersToRemove leaving = leaving(host, call, cluster);
         if (own.isEmpty()) {
             return new JoinPlanner(host, call, discovery, cluster, leaving).acts();
         }
@@ -145,7 +159,10 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         if (step.isPresent()) {
             MembershipChange change = new MembershipChange(host, connections(call));
             switch (step.get()) {
-                case JoinStep.CopyProgram(String from, String path) -> copy(host, from, path);
+                case JoinStep.CopyFile file -> copy(host, file);
+                case JoinStep.CancelDowngrade() ->
+                        JoinVersions.cancelDowngrade(
+                                host, connections(call), call.args().timeout());
                 case JoinStep.Add(List<String> urls) ->
                         change.until(
                                 list -> list.stream().anyMatch(m -> m.peerUrls().equals(urls)),
@@ -189,8 +206,10 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     }
 
     /** By way of this machine: hosts need no way to log in to each other. */
-    private static void copy(HostAccess host, String from, String path)
+    private static void copy(HostAccess host, JoinStep.CopyFile copy)
             throws Failure, InterruptedException {
+        String from = copy.host();
+        String path = copy.from();
         HostAccess source =
                 host.partitionHosts().stream()
                         .filter(h -> h.name().equals(from))
@@ -200,9 +219,14 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
             Path file = Files.createTempFile("etcd", "");
             try {
                 Files.write(file, source.read(path, LARGEST_PROGRAM).orElseThrow());
-                FileContent program =
+                FileContent content =
                         new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
-                host.upload(new Upload(program, path, "755", Optional.of("root:root")));
+                host.upload(
+                        new Upload(
+                                content,
+                                copy.to(),
+                                copy.rights().mode(),
+                                Optional.of(copy.rights().owner())));
             } finally {
                 Files.deleteIfExists(file);
             }

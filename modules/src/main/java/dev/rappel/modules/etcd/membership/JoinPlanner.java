@@ -6,14 +6,17 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.certificates.LocalCertificateFolder;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.config.ConfigTranslation;
+import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.config.OptionSetter;
+import dev.rappel.modules.etcd.host.ConfigValidator;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -21,10 +24,11 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.tls.PemReader;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,9 +57,7 @@ record JoinPlanner(
             return List.of();
         }
         MemberReport.Answered example =
-                cluster.answered().stream()
-                        .filter(a -> a.well() && !a.status().learner())
-                        .findFirst()
+                JoinVersions.template(cluster)
                         .orElseThrow(() ->
                                 refused(
                                         "no healthy member has a configuration to copy",
@@ -74,25 +76,53 @@ record JoinPlanner(
         checkAddresses(stay());
         MinorVersion minor = minor(member, blank);
         MemberConfig config = member.config(minor);
-        NameAndAddressMapping own = own(config, listed, source.name(), member.node(), blank.node());
+        checkVersion(example, minor);
+        NewMemberAddresses addresses = new NewMemberAddresses(host, source, call.args().address());
+        List<String> learnerUrls =
+                stay().stream()
+                        .filter(m -> host.name().equals(leaving.learnerHosts().get(m.id())))
+                        .findFirst()
+                        .map(ListedMember::peerUrls)
+                        .orElse(List.of());
+        NameAndAddressMapping own =
+                addresses.map(
+                        names(listed, source.name(), member.node(), blank.node()),
+                        config,
+                        listed.peerUrls(),
+                        learnerUrls);
         String name = own.name(listed.name());
         List<String> peerUrls = listed.peerUrls().stream().map(own::urls).toList();
         Optional<ListedMember> begun =
                 stay().stream().filter(m -> m.peerUrls().equals(peerUrls)).findFirst();
         checkMembers(name, begun);
+        addresses.checkResolves(stay());
+        boolean cancel =
+                JoinVersions.mustCancelDowngrade(
+                        cluster, stay().stream().filter(m -> !m.learner()).count());
+        ReferencedFiles references =
+                new ReferencedFiles(
+                        config,
+                        member.process().map(DiscoveredMember.RunningMember::folder).orElse("/"));
+        List<Act> acts = new ArrayList<>();
         if (begun.isEmpty()) {
-            checkData(config, own);
+            clearHost(blank, references, own).ifPresent(acts::add);
         }
+        NewMemberConfig written =
+                NewMemberConfig.derive(config, minor, own, initialCluster(name, peerUrls));
         NewMemberSetup copy =
                 new NewMemberSetup(
                         source,
                         host,
                         member,
-                        config,
+                        references,
                         own,
                         new LocalCertificateFolder(call.args().certificates()));
-        List<Act> acts = new ArrayList<>(copy.acts(written(config, minor, own, name, peerUrls)));
-        checkCertificate(config, copy, peerUrls);
+        acts.addAll(copy.acts(written));
+        checkConfig(source, member, written, minor);
+        checkCertificate(references, copy, peerUrls);
+        if (cancel) {
+            acts.add(JoinStep.CancelDowngrade.act());
+        }
         if (begun.isEmpty()) {
             acts.add(JoinStep.Add.act(name, peerUrls));
         }
@@ -153,7 +183,10 @@ record JoinPlanner(
     private void checkMembers(String name, Optional<ListedMember> begun) throws Failure {
         for (ListedMember other : stay()) {
             boolean itself = begun.equals(Optional.of(other));
-            if (MembersToRemove.isAway(other, cluster) && !(itself && other.learner())) {
+            String learnerHost = leaving.learnerHosts().get(other.id());
+            if (learnerHost != null && !itself) {
+                checkJoinsEarlier(other, learnerHost);
+            } else if (MembersToRemove.isAway(other, cluster) && !(itself && other.learner())) {
                 throw refused(
                         "the member %s serves on no host of this play, and others join only while all serve"
                                 .formatted(MembersToRemove.names(List.of(other))),
@@ -168,15 +201,64 @@ record JoinPlanner(
         }
     }
 
-    private void checkCertificate(MemberConfig config, NewMemberSetup copy, List<String> peerUrls)
+    /** Another unfinished join is no obstacle if this run completes it first. */
+    private void checkJoinsEarlier(ListedMember learner, String learnerHost) throws Failure {
+        List<String> order = host.partitionHosts().stream().map(HostAccess::name).toList();
+        if (learnerHost.equals(host.name())) {
+            throw refused(
+                    "an earlier run added this host as a learner at another address: "
+                            + String.join(",", learner.peerUrls()),
+                    "use that address, or give up that join: -e etcd_remove=" + learnerHost);
+        } else if (order.indexOf(learnerHost) > order.indexOf(host.name())) {
+            throw refused(
+                    learnerHost + " has not finished joining",
+                    "finish that first: -l 'all:!%s'".formatted(host.name()));
+        }
+    }
+
+    private void checkVersion(MemberReport.Answered template, MinorVersion installed)
             throws Failure, InterruptedException {
-        Optional<PeerCertificateCheck> shown = certificate("peer-", config, copy);
+        if (MinorVersion.parse(template.status().version())
+                .filter(running -> installed.compareTo(running) < 0)
+                .isPresent()) {
+            throw refused(
+                    "%s runs %s, but its binary on disk is already %s"
+                            .formatted(template.host(), template.status().version(), installed),
+                    "put the binary and configuration that it runs back on that host: the new member is copied from it");
+        }
+        if (PendingDowngradeProbe.pending(
+                        host, MemberAccessByHost.of(call, JoinArguments::access), cluster)
+                == DowngradeStatus.ON) {
+            throw refused(
+                    "a downgrade is enabled, and no member can join until it has ended",
+                    PendingDowngradeProbe.CALL_OFF);
+        }
+    }
+
+    private static void checkConfig(
+            HostAccess source, DiscoveredMember member, NewMemberConfig written, MinorVersion minor)
+            throws Failure, InterruptedException {
+        String binary = Objects.requireNonNull(member.programs().get("etcd")).path();
+        Optional<String> problem =
+                ConfigValidator.problem(source, binary, written.config(), minor, written.flags());
+        if (problem.isPresent()) {
+            throw refused(
+                    "the new member would not start: " + problem.get(),
+                    "correct the configuration on %s, from which it is copied"
+                            .formatted(source.name()));
+        }
+    }
+
+    private void checkCertificate(
+            ReferencedFiles references, NewMemberSetup copy, List<String> peerUrls)
+            throws Failure, InterruptedException {
+        Optional<PeerCertificateCheck> shown = certificate("peer-", references, copy);
         if (shown.isPresent()) {
             shown.get().answers(peerUrls);
         }
         // Since 3.5 a member may have another one for calling the others.
         Optional<PeerCertificateCheck> own =
-                certificate("peer-client-", config, copy).or(() -> shown);
+                certificate("peer-client-", references, copy).or(() -> shown);
         if (own.isPresent()) {
             own.get().calls(peerUrls, stay());
         }
@@ -186,10 +268,10 @@ record JoinPlanner(
      * @param whom the beginning of the options that name certificate and key
      */
     private Optional<PeerCertificateCheck> certificate(
-            String whom, MemberConfig config, NewMemberSetup copy)
+            String whom, ReferencedFiles references, NewMemberSetup copy)
             throws Failure, InterruptedException {
-        Optional<PemReader> shown = pem(whom + "cert-file", config, copy);
-        Optional<PemReader> key = pem(whom + "key-file", config, copy);
+        Optional<PemReader> shown = pem(whom + "cert-file", references, copy);
+        Optional<PemReader> key = pem(whom + "key-file", references, copy);
         return shown.isEmpty() || key.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -197,24 +279,34 @@ record JoinPlanner(
                                 host,
                                 shown.get(),
                                 key.get(),
-                                pem("peer-trusted-ca-file", config, copy)));
+                                pem("peer-trusted-ca-file", references, copy)));
     }
 
-    private static Optional<PemReader> pem(String option, MemberConfig config, NewMemberSetup copy)
+    private static Optional<PemReader> pem(
+            String option, ReferencedFiles references, NewMemberSetup copy)
             throws Failure, InterruptedException {
-        Optional<String> path = config.value(option).filter(p -> !p.isEmpty());
+        Optional<String> path = references.path(option);
         return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
     }
 
     /**
-     * Checks that there is no data of another member: with it, the new one would be that member, or
-     * none.
+     * Checks that the host has no other member or its data, with which the new one would not start.
+     *
+     * @return the act that retires the package's default member, if one runs
      */
-    private void checkData(MemberConfig config, NameAndAddressMapping own)
+    private Optional<Act> clearHost(
+            DiscoveredMember blank, ReferencedFiles references, NameAndAddressMapping own)
             throws Failure, InterruptedException {
+        Optional<String> defaultData = defaultMemberData(blank);
         String script = ScriptFactory.text(JoinPlanner.class, "holds.sh");
-        String data = config.value("data-dir").map(own::path).orElse("");
-        String wal = config.value("wal-dir").map(own::path).orElse("");
+        String data =
+                references
+                        .dataDir()
+                        .map(own::path)
+                        .map(path -> path.replaceFirst("/+$", ""))
+                        .filter(path -> !defaultData.equals(Optional.of(path)))
+                        .orElse("");
+        String wal = references.path("wal-dir").map(own::path).orElse("");
         List<String> held =
                 host.run(ScriptFactory.reading(script, data, wal)).out().lines().toList();
         if (!held.isEmpty()) {
@@ -222,95 +314,63 @@ record JoinPlanner(
                     "there is data of an earlier member in " + String.join(" and ", held),
                     "put it aside with -e etcd_remove=%s, then run this again without that"
                             .formatted(host.name()));
+        } else if (defaultData.isEmpty() && blank.process().isPresent()) {
+            throw refused(
+                    "%s already runs an etcd that is not a member of this cluster"
+                            .formatted(blank.unit()),
+                    "stop it and move its data aside with -e etcd_remove=%s, then run this again without that"
+                            .formatted(host.name()));
         }
+        return defaultData.map(directory ->
+                Act.quiet(
+                        Act.Kind.REMOVE,
+                        "default member",
+                        "empty and alone on localhost: stopped; its data is kept in "
+                                + directory
+                                + "/member.removed-DATE",
+                        ScriptFactory.step(
+                                ScriptFactory.text(JoinPlanner.class, "aside.sh"),
+                                blank.unit(),
+                                directory,
+                                "")));
     }
 
-    private ConfigTranslation written(
-            MemberConfig config,
-            MinorVersion minor,
-            NameAndAddressMapping own,
-            String name,
-            List<String> peerUrls)
-            throws Failure {
-        Map<String, String> options = new LinkedHashMap<>();
-        config.settings()
-                .forEach(s ->
-                        config.value(s.name())
-                                .filter(value -> !own.of(s.name(), value).equals(value))
-                                .ifPresent(
-                                        value -> options.put(s.name(), own.of(s.name(), value))));
+    private Optional<String> defaultMemberData(DiscoveredMember blank)
+            throws Failure, InterruptedException {
+        boolean runsDefault =
+                blank.process().isPresent()
+                        && ClusterQuery.runsEmptyDefaultMember(
+                                host, MemberAccessByHost.of(call, JoinArguments::access));
+        return blank.data().stream()
+                .filter(directory -> runsDefault && directory.isOpen())
+                .findFirst()
+                .map(directory -> directory.path().replaceFirst("/+$", ""));
+    }
+
+    private String initialCluster(String name, List<String> peerUrls) {
         Stream<String> others =
                 stay().stream()
                         .filter(m -> !m.peerUrls().equals(peerUrls))
-                        .flatMap(m -> m.peerUrls().stream().map(url -> m.name() + "=" + url));
-        options.putAll(
-                beginnings(
-                        config,
-                        Stream.concat(others, peerUrls.stream().map(url -> name + "=" + url))
-                                .collect(Collectors.joining(","))));
-        ConfigTranslation written = OptionSetter.set(config, minor, options, "of the new member");
-        if (!written.refusals().isEmpty()) {
-            ConfigTranslation.Refusal first = written.refusals().getFirst();
-            throw refused(first.setting() + ": " + first.why(), first.help());
-        }
-        return written;
+                        .flatMap(m ->
+                                m.peerUrls().stream()
+                                        .map(url -> MembersToRemove.name(m) + "=" + url));
+        return Stream.concat(others, peerUrls.stream().map(url -> name + "=" + url))
+                .collect(Collectors.joining(","));
     }
 
-    /**
-     * The options by which a new member finds the others. Beside their list etcd takes no other way
-     * to find them (server/embed/config.go, ErrConflictBootstrapFlags).
-     *
-     * @param config the configuration that is copied
-     * @param members as {@code --initial-cluster} has them
-     */
-    static Map<String, String> beginnings(MemberConfig config, String members) {
-        Map<String, String> options = new LinkedHashMap<>();
-        options.put("initial-cluster", members);
-        options.put("initial-cluster-state", "existing");
-        Stream.of("discovery", "discovery-srv")
-                .filter(name -> config.value(name).filter(v -> !v.isEmpty()).isPresent())
-                .forEach(name -> options.put(name, ""));
-        // With this one it would remove all others at its second start.
-        config.value("force-new-cluster").ifPresent(_ -> options.put("force-new-cluster", "false"));
-        return options;
-    }
-
-    private NameAndAddressMapping own(
-            MemberConfig config, ListedMember listed, String source, String from, String to)
-            throws Failure, InterruptedException {
+    /** Maps the names of the source's member, inventory host and node to those of the new one. */
+    private SequencedMap<String, String> names(
+            ListedMember listed, String source, String from, String to) {
         Map<String, String> names = new HashMap<>();
         names.put(source, host.name());
         names.put(shortName(from), shortName(to));
         names.put(from, to);
         names.putIfAbsent(listed.name(), host.name());
-        NameAndAddressMapping named =
-                new NameAndAddressMapping(NameAndAddressMapping.longestFirst(names), Map.of());
-        Map<String, String> addresses = new LinkedHashMap<>();
-        for (String old : NameAndAddressMapping.hosts(config, listed.peerUrls())) {
-            String now = named.name(old);
-            boolean known = !NameAndAddressMapping.isAddress(old) && !now.equals(old);
-            addresses.put(old, call.args().address().isPresent() || !known ? address(old) : now);
-        }
-        return new NameAndAddressMapping(named.names(), addresses);
+        return NameAndAddressMapping.longestFirst(names);
     }
 
     private static String shortName(String node) {
         return node.contains(".") ? node.substring(0, node.indexOf('.')) : node;
-    }
-
-    private String address(String other) throws Failure, InterruptedException {
-        if (call.args().address().isPresent()) {
-            return call.args().address().get();
-        }
-        String script = ScriptFactory.text(JoinPlanner.class, "route.sh");
-        return host.run(ScriptFactory.reading(script, other))
-                .out()
-                .lines()
-                .findFirst()
-                .orElseThrow(() ->
-                        refused(
-                                "cannot find out from which address the host reaches " + other,
-                                "set etcd_address for it in the inventory"));
     }
 
     private static Failure refused(String why, String help) {

@@ -13,11 +13,30 @@ sealed interface JoinStep extends Effect {
     String CLUSTER = "cluster";
 
     /**
-     * A program is copied from another host.
+     * A file is copied from another host, byte for byte.
      *
      * @param host its name in the inventory
      */
-    record CopyProgram(String host, String path) implements JoinStep {}
+    record CopyFile(String host, String from, String to, MemberFileOwnership.Rights rights)
+            implements JoinStep {}
+
+    /**
+     * The cluster's downgrade is cancelled: while one is enabled, no member can start without data.
+     */
+    record CancelDowngrade() implements JoinStep {
+        @Override
+        public Map<String, String> details() {
+            return Map.of("downgrade", "cancel");
+        }
+
+        static Act act() {
+            return Act.quiet(
+                            Act.Kind.CHANGE,
+                            "downgrade",
+                            "enabled → off: two voters cannot finish it, and no member can join while it is enabled")
+                    .having(List.of(new CancelDowngrade()));
+        }
+    }
 
     /** The cluster gets to know of the member, which has no vote yet. */
     record Add(List<String> peerUrls) implements JoinStep {

@@ -110,7 +110,11 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     private State look(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections(call));
-        MembersToRemove leaving = MembersToRemove.find(call.args().names(), cluster);
+        MembersToRemove leaving =
+                MembersToRemove.find(
+                        call.args().names(),
+                        cluster,
+                        LearnerHosts.find(host, cluster, name -> call.on(name).address()));
         if (cluster.on(host.name()).isPresent() && leaving.on(host.name()).isEmpty()) {
             return State.OTHER;
         }
@@ -129,6 +133,22 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                         .map(member::config);
         if (config.isEmpty() || !leaving.concern(host.name(), member)) {
             return State.OTHER;
+        }
+        if (member.process().isPresent()
+                && leaving.on(host.name())
+                        .filter(m -> !MembersToRemove.isAway(m, cluster))
+                        .isEmpty()) {
+            // It would be stopped without a guard, as a member that no longer counts.
+            Optional<ListedMember> heard =
+                    PeerContact.findHeard(
+                            host,
+                            connections(call),
+                            cluster,
+                            leaving.lost(),
+                            call.args().timeout());
+            if (heard.isPresent()) {
+                throw PeerContact.notLost(heard.get());
+            }
         }
         String data =
                 member.dataFolder(config.get()).map(DiscoveredMember.DataFolder::path).orElse("");

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;
@@ -26,7 +27,8 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                     """
                     The member that is named is not in the cluster's list any more if it does not serve, as \
                     when its host is gone. One that serves stays: `etcd.leave` lets it go once the cluster can \
-                    do without it. Where none is named, all members must serve.\
+                    do without it. A voter that its peers still hear is not lost, even if its host is unreachable. \
+                    Where none is named, all members must serve.\
                     """,
                     """
                     - name: Remove the member of the host that burnt down
@@ -57,7 +59,17 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
 
     private static LostMemberSearch look(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
-        return LostMemberSearch.in(ClusterQuery.at(host, connections(call)), call.args().names());
+        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        LostMemberSearch search =
+                LostMemberSearch.in(
+                        MembersToRemove.find(
+                                call.args().names(),
+                                cluster,
+                                LearnerHosts.find(host, cluster, name -> call.on(name).address())));
+        return PeerContact.findHeard(
+                        host, connections(call), cluster, search.suspects(), call.args().timeout())
+                .<LostMemberSearch>map(LostMemberSearch.Heard::new)
+                .orElse(search);
     }
 
     @Override
@@ -65,6 +77,10 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
             LostMemberSearch state, ModuleCall<RemovalArguments> call) {
         return switch (state) {
             case LostMemberSearch.None _ -> new Change.None<>();
+            case LostMemberSearch.Heard(ListedMember member) -> {
+                Failure refusal = PeerContact.notLost(member);
+                yield new Change.Blocked<>(refusal.what(), refusal.help());
+            }
             case LostMemberSearch.Unnamed(ListedMember member) ->
                     new Change.Blocked<>(
                             "the member %s serves on no host of this play"

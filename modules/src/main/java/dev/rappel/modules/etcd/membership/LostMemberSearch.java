@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.membership;
 
-import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;
@@ -32,12 +31,22 @@ public sealed interface LostMemberSearch {
     /** A member does not serve, and none was named. */
     record Unnamed(ListedMember member) implements LostMemberSearch {}
 
-    /**
-     * Looks for it; pure.
-     *
-     * @param names of the members to remove
-     */
-    static LostMemberSearch in(ClusterState cluster, List<String> names) throws Failure {
+    /** A member cannot be queried, but its peers still hear it. */
+    record Heard(ListedMember member) implements LostMemberSearch {}
+
+    /** The members that this result takes for lost. */
+    default List<ListedMember> suspects() {
+        return switch (this) {
+            case Named named -> named.members();
+            case Unnamed(ListedMember member) -> List.of(member);
+            case None _, Heard _ -> List.of();
+        };
+    }
+
+    /** Searches the cluster's state; pure. */
+    static LostMemberSearch in(MembersToRemove named) {
+        ClusterState cluster = named.cluster();
+        List<String> names = named.names();
         if (names.isEmpty()) {
             return cluster.voters().stream()
                     .filter(m -> MembersToRemove.isAway(m, cluster))
@@ -45,7 +54,7 @@ public sealed interface LostMemberSearch {
                     .<LostMemberSearch>map(Unnamed::new)
                     .orElseGet(() -> new None(Optional.empty()));
         }
-        MembersToRemove named = MembersToRemove.find(names, cluster);
+
         List<ListedMember> lost = named.lost();
         if (lost.isEmpty()) {
             return new None(

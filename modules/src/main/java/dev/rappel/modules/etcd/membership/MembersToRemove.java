@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -15,11 +16,17 @@ import java.util.stream.Collectors;
  *
  * @param names as they were given
  * @param listed those that are members still
+ * @param learnerHosts the hosts of learners that do not serve, by member id
  */
-record MembersToRemove(List<String> names, List<ListedMember> listed, ClusterState cluster) {
+record MembersToRemove(
+        List<String> names,
+        List<ListedMember> listed,
+        ClusterState cluster,
+        Map<Long, String> learnerHosts) {
     MembersToRemove {
         names = List.copyOf(names);
         listed = List.copyOf(listed);
+        learnerHosts = Map.copyOf(learnerHosts);
     }
 
     /**
@@ -28,7 +35,9 @@ record MembersToRemove(List<String> names, List<ListedMember> listed, ClusterSta
      * @param names of members or of their hosts, or ids
      * @throws Failure of kind REFUSED where it cannot be told which one is meant
      */
-    static MembersToRemove find(List<String> names, ClusterState cluster) throws Failure {
+    static MembersToRemove find(
+            List<String> names, ClusterState cluster, Map<Long, String> learnerHosts)
+            throws Failure {
         List<ListedMember> found = new ArrayList<>();
         Optional<String> unknown = Optional.empty();
         for (String name : names) {
@@ -38,6 +47,7 @@ record MembersToRemove(List<String> names, List<ListedMember> listed, ClusterSta
                             .filter(m ->
                                     m.name().equals(name)
                                             || MemberStatus.hex(m.id()).equals(name)
+                                            || name.equals(learnerHosts.get(m.id()))
                                             || onHost.equals(Optional.of(m.id())))
                             .toList();
             if (meant.size() > 1) {
@@ -54,6 +64,7 @@ record MembersToRemove(List<String> names, List<ListedMember> listed, ClusterSta
         List<ListedMember> silent =
                 cluster.listed().stream()
                         .filter(m -> isAway(m, cluster) && !found.contains(m))
+                        .filter(m -> !learnerHosts.containsKey(m.id()))
                         .toList();
         if (unknown.isPresent() && !silent.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "no member is called " + unknown.get())
@@ -62,7 +73,7 @@ record MembersToRemove(List<String> names, List<ListedMember> listed, ClusterSta
                             "name one as the cluster does: -e etcd_remove="
                                     + name(silent.getFirst()));
         }
-        return new MembersToRemove(names, found, cluster);
+        return new MembersToRemove(names, found, cluster, learnerHosts);
     }
 
     /** Whether a member has lost touch with the others; one that is merely slow has not. */

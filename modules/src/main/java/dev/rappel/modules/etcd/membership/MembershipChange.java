@@ -121,6 +121,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                 .or(() -> voters.stream().findFirst())
                 .orElseThrow(() ->
                         Failure.of(Failure.Kind.REFUSED, "the cluster's members cannot be changed")
+                                .reason(EtcdError.NO_LEADER)
                                 .why("no member with a vote serves"));
     }
 }

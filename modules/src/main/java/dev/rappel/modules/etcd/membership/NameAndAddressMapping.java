@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import java.util.Arrays;
@@ -14,30 +13,48 @@ import java.util.SequencedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The names and addresses of a member, each with that of a new member which is made like it.
  *
  * @param names names of the member and of its host; the longer ones first
- * @param addresses the hosts in its URLs
+ * @param addresses the hosts in the URLs that it advertises
+ * @param listening the IP addresses that it listens on
  */
-record NameAndAddressMapping(SequencedMap<String, String> names, Map<String, String> addresses) {
+record NameAndAddressMapping(
+        SequencedMap<String, String> names,
+        Map<String, String> addresses,
+        Map<String, String> listening) {
     private static final String URLS = "-urls";
+    private static final String LISTEN = "listen-";
 
-    /** The hosts in a member's URLs that are its own, and not the same on every member. */
-    static SequencedSet<String> hosts(MemberConfig config, List<String> advertised) throws Failure {
+    /**
+     * The hosts in a member's advertised URLs that are its own, and not the same on every member.
+     */
+    static SequencedSet<String> advertisedHosts(MemberConfig config, List<String> peerUrls)
+            throws Failure {
+        return hosts(Stream.concat(peerUrls.stream(), urls(config, false)).toList());
+    }
+
+    /** The same for the URLs that it listens on. */
+    static SequencedSet<String> listenHosts(MemberConfig config) throws Failure {
+        return hosts(urls(config, true).toList());
+    }
+
+    private static Stream<String> urls(MemberConfig config, boolean listen) {
+        return config.settings().stream()
+                .filter(setting ->
+                        setting.name().endsWith(URLS)
+                                && setting.name().startsWith(LISTEN) == listen)
+                .flatMap(setting -> Stream.of(setting.value().split(",", -1)))
+                .filter(url -> url.strip().startsWith("http"));
+    }
+
+    private static SequencedSet<String> hosts(List<String> urls) throws Failure {
         SequencedSet<String> hosts = new LinkedHashSet<>();
-        for (String url : advertised) {
+        for (String url : urls) {
             hosts.add(Endpoint.Url.parse(url).host());
-        }
-        for (ConfigSetting setting : config.settings()) {
-            if (setting.name().endsWith(URLS)) {
-                for (String url : setting.value().split(",", -1)) {
-                    if (url.strip().startsWith("http")) {
-                        hosts.add(Endpoint.Url.parse(url).host());
-                    }
-                }
-            }
         }
         hosts.removeIf(Endpoint::isLocal);
         return hosts;
@@ -53,28 +70,37 @@ record NameAndAddressMapping(SequencedMap<String, String> names, Map<String, Str
         if (option.equals("name")) {
             return name(value);
         } else if (option.endsWith(URLS)) {
-            return urls(value);
+            return replaceHosts(value, option.startsWith(LISTEN) ? listening : addresses);
         }
         return option.matches("data-dir|wal-dir|.*-file") ? path(value) : value;
     }
 
-    /** URLs, apart by commas. */
+    /** Maps comma-separated advertised URLs. */
     String urls(String urls) {
-        return Arrays.stream(urls.split(",", -1)).map(this::url).collect(Collectors.joining(","));
+        return replaceHosts(urls, addresses);
     }
 
-    private String url(String url) {
-        String now = url;
-        for (Map.Entry<String, String> address : addresses.entrySet()) {
-            now =
-                    now.replaceFirst(
-                            "(://\\[?)" + Pattern.quote(address.getKey()) + "(?=[]:/]|$)",
-                            "$1" + Matcher.quoteReplacement(address.getValue()));
+    private static String replaceHosts(String urls, Map<String, String> hosts) {
+        return Arrays.stream(urls.split(",", -1))
+                .map(url -> replaceHost(url, hosts))
+                .collect(Collectors.joining(","));
+    }
+
+    private static String replaceHost(String url, Map<String, String> hosts) {
+        for (Map.Entry<String, String> address : hosts.entrySet()) {
+            String host =
+                    address.getValue().contains(":")
+                            ? "[" + address.getValue() + "]"
+                            : address.getValue();
+            String now =
+                    url.replaceFirst(
+                            "://\\[?" + Pattern.quote(address.getKey()) + "]?(?=[:/]|$)",
+                            Matcher.quoteReplacement("://" + host));
             if (!now.equals(url)) {
                 return now;
             }
         }
-        return now;
+        return url;
     }
 
     /** Only the last part of a path: a folder that is called like a member is a coincidence. */

@@ -4,15 +4,13 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.certificates.LocalCertificateFolder;
-import dev.rappel.modules.etcd.config.ConfigSetting;
-import dev.rappel.modules.etcd.config.ConfigTranslation;
-import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
@@ -22,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +30,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Gives a new host all that a healthy member has on its own: user, folders, configuration,
@@ -42,10 +42,15 @@ final class NewMemberSetup {
     private final HostAccess source;
     private final HostAccess host;
     private final DiscoveredMember member;
-    private final MemberConfig config;
+    private final ReferencedFiles references;
     private final NameAndAddressMapping own;
     private final LocalCertificateFolder certificates;
     private final SequencedMap<String, NewFile> files = new LinkedHashMap<>();
+
+    /** Files that are not text, each with its path on the source and its SHA-256. */
+    private final SequencedMap<String, BinaryFile> binaryFiles = new LinkedHashMap<>();
+
+    private record BinaryFile(String like, String sha256) {}
 
     /** The folders to be, each with the one of the source whose rights it gets. */
     private final SequencedMap<String, String> folders = new TreeMap<>();
@@ -75,19 +80,19 @@ final class NewMemberSetup {
     /**
      * @param source the host of the healthy member
      * @param host the new one
-     * @param member the healthy one, and {@code config} its configuration
+     * @param member the healthy one, and {@code references} the files in its options
      */
     NewMemberSetup(
             HostAccess source,
             HostAccess host,
             DiscoveredMember member,
-            MemberConfig config,
+            ReferencedFiles references,
             NameAndAddressMapping own,
             LocalCertificateFolder certificates) {
         this.source = source;
         this.host = host;
         this.member = member;
-        this.config = config;
+        this.references = references;
         this.own = own;
         this.certificates = certificates;
     }
@@ -98,9 +103,9 @@ final class NewMemberSetup {
      * @param written the configuration with the new member's own values
      * @throws Failure of kind REFUSED where certificates are missing
      */
-    List<Act> acts(ConfigTranslation written) throws Failure, InterruptedException {
+    List<Act> acts(NewMemberConfig written) throws Failure, InterruptedException {
         addConfiguration(written);
-        addCertificates();
+        addReferencedFiles();
         addFolders();
         return differences();
     }
@@ -126,17 +131,22 @@ final class NewMemberSetup {
 
     /** The files that make up configuration and certificates, once the acts are known. */
     Set<String> paths() {
-        return files.keySet();
+        Set<String> paths = new LinkedHashSet<>(files.keySet());
+        paths.addAll(binaryFiles.keySet());
+        return paths;
     }
 
-    private void addConfiguration(ConfigTranslation written) throws Failure, InterruptedException {
-        Map<String, String> texts = new LinkedHashMap<>();
-        written.files().forEach(f -> texts.put(f.path(), f.after()));
+    private void addConfiguration(NewMemberConfig written) throws Failure, InterruptedException {
+        Map<String, String> texts = new LinkedHashMap<>(written.files());
         for (FoundText found : member.texts()) {
             String changed = texts.remove(found.path());
             switch (found.role()) {
                 case LINK -> links.put(found.path(), found.text());
-                case SCRIPT, TRUSTED -> addCopy(found.path()); // their texts are not known here
+                case SCRIPT, TRUSTED ->
+                        addCopy(
+                                found.path(),
+                                found.path(),
+                                false); // their texts are not known here
                 case MANIFEST ->
                         throw Failure.of(
                                         Failure.Kind.REFUSED,
@@ -160,65 +170,74 @@ final class NewMemberSetup {
                 path, new NewFile(path, FileContent.Inline.of(value), Optional.of(value), changed));
     }
 
-    private void addCopy(String path) throws Failure, InterruptedException {
-        Optional<Path> given = certificates.find(host.name(), path);
-        FileContent content;
-        if (given.isPresent()) {
-            content = LocalCertificateFolder.content(given.get());
-        } else {
-            byte[] bytes =
-                    source.read(path, LARGEST)
-                            .orElseThrow(() ->
-                                    Failure.of(
-                                            Failure.Kind.FAILED,
-                                            "there is no " + path + " on " + source.name()));
-            String text = new String(bytes, StandardCharsets.UTF_8);
-            content = FileContent.Inline.of(new Value.Text(text));
+    /** Copies a file byte for byte, unless the operator has provided one for the new host. */
+    private void addCopy(String like, String path, boolean secret)
+            throws Failure, InterruptedException {
+        if (paths().contains(path)) {
+            return;
         }
-        files.put(path, new NewFile(path, content));
+        Optional<Path> given = certificates.find(host.name(), path);
+        if (given.isPresent()) {
+            files.put(path, new NewFile(like, LocalCertificateFolder.content(given.get())));
+            return;
+        }
+        byte[] bytes =
+                source.read(like, LARGEST)
+                        .orElseThrow(() ->
+                                Failure.of(
+                                        Failure.Kind.FAILED,
+                                        "there is no " + like + " on " + source.name()));
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(0) < 0 && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
+            Value value = new Value.Text(text);
+            files.put(
+                    path,
+                    new NewFile(
+                            like, FileContent.Inline.of(secret ? new Value.Secret(value) : value)));
+        } else {
+            binaryFiles.put(path, new BinaryFile(like, Sha256.of(bytes)));
+        }
     }
 
-    /**
-     * Adds certificates and keys: its own for the member, and the authorities that are the same on
-     * all.
-     */
-    private void addCertificates() throws Failure, InterruptedException {
-        for (ConfigSetting setting : config.settings()) {
-            String path = setting.value();
-            if (!path.startsWith("/") || files.containsKey(path)) {
+    private void addReferencedFiles() throws Failure, InterruptedException {
+        for (String path : references.trust()) {
+            addCopy(path, own.path(path), false);
+        }
+        for (String path : references.tokenKeys()) {
+            if (!references.identity().contains(path) || !own.path(path).equals(path)) {
+                addCopy(path, path, true);
+            }
+        }
+        for (String path : references.identity()) {
+            String now = own.path(path);
+            if (files.containsKey(now)) {
                 continue;
             }
-            if (setting.name().matches(".*(ca|crl)-file")) {
-                addCopy(path);
-            } else if (setting.name().matches(".*(cert|key)-file")) {
-                String now = own.path(path);
-                // By the other member's name for it, right in the folder, lies that one's own.
-                Optional<Path> given =
-                        certificates
-                                .find(host.name(), now)
-                                .or(() -> certificates.findOwn(host.name(), path));
-                if (given.isPresent()) {
-                    files.put(now, new NewFile(path, LocalCertificateFolder.content(given.get())));
-                } else {
-                    notGiven.put(now, certificates.place(host.name(), now));
-                }
+            // A file with the source's name at the top of the directory is the source's own.
+            Optional<Path> given =
+                    certificates
+                            .find(host.name(), now)
+                            .or(() -> certificates.findOwn(host.name(), path));
+            if (given.isPresent()) {
+                files.put(now, new NewFile(path, LocalCertificateFolder.content(given.get())));
+            } else {
+                notGiven.put(now, certificates.place(host.name(), now));
             }
         }
     }
 
     private void addFolders() {
-        for (String option : List.of("data-dir", "wal-dir")) {
-            config.value(option)
-                    .filter(path -> path.startsWith("/"))
-                    .ifPresent(path -> folders.put(own.path(path), path));
-        }
+        Stream.of(references.dataDir(), references.path("wal-dir"))
+                .flatMap(Optional::stream)
+                .forEach(path -> folders.put(own.path(path), path));
         String working = member.property("WorkingDirectory").replaceFirst("^[!-]", "");
         if (working.startsWith("/") && working.length() > 1) {
             folders.put(working, working);
         }
-        links.keySet().removeIf(name -> !name.startsWith("/") || files.containsKey(name));
+        links.keySet().removeIf(name -> !name.startsWith("/") || paths().contains(name));
         SequencedSet<String> within = new LinkedHashSet<>(folders.keySet());
-        within.addAll(files.keySet());
+        within.addAll(paths());
+        within.addAll(references.logs());
         within.addAll(links.keySet());
         for (String path : within) {
             for (int at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) {
@@ -231,9 +250,12 @@ final class NewMemberSetup {
     private List<Act> differences() throws Failure, InterruptedException {
         List<String> like = new ArrayList<>(folders.values());
         files.values().forEach(f -> like.add(f.like()));
+        binaryFiles.values().forEach(f -> like.add(f.like()));
+        like.addAll(references.logs());
         MemberFileOwnership there = MemberFileOwnership.of(source, member, like);
         List<String> paths = new ArrayList<>(folders.keySet());
-        paths.addAll(files.keySet());
+        paths.addAll(paths());
+        paths.addAll(references.logs());
         paths.addAll(links.keySet());
         paths.addAll(notGiven.keySet());
         member.programs().values().forEach(p -> paths.add(p.path()));
@@ -247,6 +269,36 @@ final class NewMemberSetup {
                 acts.add(file(path, file, there.of(file.like())));
             }
         });
+        binaryFiles.forEach((path, file) -> {
+            if (!here.has(path, file.sha256())) {
+                acts.add(
+                        Act.quiet(Act.Kind.CREATE, path, "as on " + source.name())
+                                .having(
+                                        List.of(
+                                                new JoinStep.CopyFile(
+                                                        source.name(),
+                                                        file.like(),
+                                                        path,
+                                                        there.of(file.like())))));
+            }
+        });
+        // The member's user may be allowed to write its log, but not to create it.
+        for (String log : references.logs()) {
+            if (there.rights().containsKey(log) && !here.files().containsKey(log)) {
+                MemberFileOwnership.Rights rights = there.of(log);
+                acts.add(
+                        Act.quiet(
+                                Act.Kind.CREATE,
+                                log,
+                                "empty log file",
+                                new Step.Put(
+                                        new Upload(
+                                                FileContent.Inline.of(new Value.Text("")),
+                                                log,
+                                                rights.mode(),
+                                                Optional.of(rights.owner())))));
+            }
+        }
         links.forEach((name, to) -> {
             if (!here.files().containsKey(name)) {
                 acts.add(
@@ -343,6 +395,12 @@ final class NewMemberSetup {
                         program.version().map(v -> v.written() + ", ").orElse("")
                                 + "as on "
                                 + source.name())
-                .having(List.of(new JoinStep.CopyProgram(source.name(), program.path())));
+                .having(
+                        List.of(
+                                new JoinStep.CopyFile(
+                                        source.name(),
+                                        program.path(),
+                                        program.path(),
+                                        new MemberFileOwnership.Rights("755", "root:root"))));
     }
 }

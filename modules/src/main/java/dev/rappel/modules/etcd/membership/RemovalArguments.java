@@ -1,10 +1,12 @@
 package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,6 +19,17 @@ public record RemovalArguments(
                 @DefaultFromVariable(VARIABLE)
                 @ExampleValue("etcd2")
                 Optional<String> member,
+        @Doc(
+                        "How long to wait for the peers of a dead member to drop their connections to it. A member that is still connected after that is not lost.")
+                @DefaultFromVariable("etcd_lost_timeout")
+                @DefaultValue("15s")
+                @ExampleValue("1m")
+                Duration timeout,
+        @Doc(
+                        "The host's address as for `etcd.join`. Behind NAT, it identifies a learner that has not started.")
+                @DefaultFromVariable("etcd_address")
+                @ExampleValue("10.0.0.14")
+                Optional<String> address,
         @FlattenedRecord MemberAccess access) {
     static final String VARIABLE = "etcd_remove";
 

@@ -3,21 +3,20 @@ package dev.rappel.modules.etcd.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
-import dev.rappel.modules.etcd.config.ConfigSources;
-import dev.rappel.modules.etcd.config.ConfigTranslation;
-import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.config.OptionSetter;
+import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class JoinPlannerTest {
-    private static final MinorVersion MINOR = new MinorVersion(3, 5);
 
     @Test
     void a_member_that_only_its_own_host_finds_gets_an_address_first() throws Exception {
@@ -62,29 +61,28 @@ final class JoinPlannerTest {
     }
 
     @Test
-    void a_new_member_is_told_its_cluster_in_one_way_only() {
-        MemberConfig config =
-                MemberConfig.of(
-                        new ConfigSources(
-                                "etcd.service",
-                                List.of(
-                                        new ConfigSources.TextFile(
-                                                "/u",
-                                                "[Service]\nExecStart=/bin/etcd --discovery-srv=a.example --force-new-cluster\n")),
-                                List.of(),
-                                Map.of(),
-                                Optional.empty(),
-                                Map.of()),
-                        MINOR);
+    void a_new_member_gets_the_newest_version_in_the_cluster() {
+        assertThat(JoinVersions.template(midDowngrade(false)).map(MemberReport::host))
+                .hasValue("h2");
+    }
 
-        ConfigTranslation done =
-                OptionSetter.set(config, MINOR, JoinPlanner.beginnings(config, "a=http://a:1"), "");
+    @Test
+    void a_downgrade_is_cancelled_only_if_two_voters_cannot_finish_it() throws Failure {
+        assertThat(JoinVersions.mustCancelDowngrade(midDowngrade(true), 2)).isTrue();
+        assertThat(JoinVersions.mustCancelDowngrade(midDowngrade(false), 2)).isFalse();
+        assertThatThrownBy(() -> JoinVersions.mustCancelDowngrade(midDowngrade(true), 4))
+                .hasMessageContaining("a downgrade is enabled");
+    }
 
-        assertThat(done.flags())
-                .containsExactlyInAnyOrder(
-                        "--discovery-srv=",
-                        "--force-new-cluster=false",
-                        "--initial-cluster=a=http://a:1",
-                        "--initial-cluster-state=existing");
+    private static ClusterState midDowngrade(boolean enabled) {
+        List<MemberReport.Answered> pair = LostMemberSearchTest.cluster(2, Set.of()).answered();
+        return new ClusterState(
+                List.of(
+                        pair.getFirst(),
+                        pair.getLast()
+                                .with(
+                                        LostMemberSearchTest.status(2, "3.7.1")
+                                                .with(new MemberStatus.Downgrade(enabled, "3.6")))),
+                Map.of());
     }
 }

@@ -8,7 +8,6 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.modules.LocalHost;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.QuorumGuard;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -83,6 +82,6 @@ final class LeaveModuleTest {
         return module.diff(
                 new LeaveModule.State(
                         Optional.of(member), voters, "etcd.service", true, "/data", "", List.of()),
-                ModuleCall.of(new RemovalArguments(Optional.of("m2"), MemberAccess.OF_MEMBERS)));
+                ModuleCall.of(LostMemberSearchTest.arguments("m2")));
     }
 }

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,20 +92,78 @@ final class LostMemberSearchTest {
     @Test
     void a_name_that_no_member_has_is_told() throws Failure {
         RemovalArguments args = arguments("m7");
-        LostMemberSearch none = LostMemberSearch.in(cluster(3, Set.of()), args.names());
+        LostMemberSearch none =
+                LostMemberSearch.in(
+                        MembersToRemove.find(args.names(), cluster(3, Set.of()), Map.of()));
         assertThat(new LostMemberModule().message(none, ModuleCall.of(args)).toString())
                 .contains("no member is called m7; there are m1 (1), m2 (2), m3 (3)");
+    }
+
+    @Test
+    void an_unstarted_learner_belongs_to_its_host() throws Failure {
+        ListedMember learner =
+                new ListedMember(9, "", List.of("http://10.0.0.4:2380"), List.of(), true);
+        MemberReport.Answered voter = cluster(1, Set.of()).answered().getFirst();
+        ClusterState cluster =
+                new ClusterState(
+                        List.of(
+                                new MemberReport.Answered(
+                                        "h1",
+                                        voter.status(),
+                                        "3.6.0",
+                                        List.of(voter.members().getFirst(), learner),
+                                        List.of(),
+                                        Optional.empty())),
+                        Map.of());
+
+        assertThat(MembersToRemove.find(List.of("removed"), cluster, Map.of(9L, "h4")).listed())
+                .isEmpty();
+        assertThat(MembersToRemove.find(List.of("h4"), cluster, Map.of(9L, "h4")).lost())
+                .containsExactly(learner);
+        assertThatThrownBy(() -> MembersToRemove.find(List.of("h4"), cluster, Map.of()))
+                .hasMessageContaining("no member is called h4");
+    }
+
+    @Test
+    void only_the_host_of_a_lost_member_may_be_unreachable() throws Failure {
+        checkUnreachable("m3", List.of("h4"), "m3");
+        checkUnreachable("m3", List.of("h4"), "h3");
+        assertThatThrownBy(() -> checkUnreachable("m3", List.of(), "h4"))
+                .hasMessageContaining("h4 cannot be reached");
+        assertThatThrownBy(() -> checkUnreachable("m3", List.of("h5"), "h3", "h4"))
+                .hasMessageContaining("fewer voters");
+        assertThatThrownBy(() -> checkUnreachable("", List.of("h5"), "h4"))
+                .isInstanceOfSatisfying(
+                        Failure.class, no -> assertThat(no.help()).endsWith("-l 'all:!h4'"));
+    }
+
+    /** h1 and h2 serve, and m3 is lost. */
+    private static void checkUnreachable(
+            String remove, List<String> newHosts, String... unreachable) throws Failure {
+        List<MemberReport> seen = new ArrayList<>(cluster(3, Set.of(3L)).answered());
+        newHosts.forEach(host ->
+                seen.add(new MemberReport.Silent(host, MemberReason.UNIT_NOT_FOUND, "", "")));
+        UnreachableHostsCheck.check(
+                List.of(unreachable),
+                MembersToRemove.find(
+                        arguments(remove).names(), new ClusterState(seen, Map.of()), Map.of()));
     }
 
     private static Change<LostMemberSearch> change(ClusterState cluster, String name)
             throws Failure {
         RemovalArguments args = arguments(name);
         return new LostMemberModule()
-                .diff(LostMemberSearch.in(cluster, args.names()), ModuleCall.of(args));
+                .diff(
+                        LostMemberSearch.in(MembersToRemove.find(args.names(), cluster, Map.of())),
+                        ModuleCall.of(args));
     }
 
-    private static RemovalArguments arguments(String name) {
-        return new RemovalArguments(Optional.of(name), MemberAccess.OF_MEMBERS);
+    static RemovalArguments arguments(String name) {
+        return new RemovalArguments(
+                Optional.of(name),
+                Duration.ofSeconds(15),
+                Optional.empty(),
+                MemberAccess.OF_MEMBERS);
     }
 
     /** Members {@code m1}, {@code m2}, … on the hosts {@code h1}, {@code h2}, …; 1 leads. */
@@ -132,10 +191,14 @@ final class LostMemberSearchTest {
     }
 
     private static MemberStatus status(long id) {
+        return status(id, "3.6.14");
+    }
+
+    static MemberStatus status(long id, String version) {
         return new MemberStatus(
                 id,
                 99,
-                "3.6.14",
+                version,
                 1,
                 2,
                 10,

@@ -10,6 +10,7 @@ final class NameAndAddressMappingTest {
             new NameAndAddressMapping(
                     NameAndAddressMapping.longestFirst(
                             Map.of("node1", "node4", "node1.example.com", "node4.example.com")),
+                    Map.of("10.0.0.1", "10.0.0.4", "kv1.test", "fd00::4", "fd00::1", "kv4.test"),
                     Map.of("10.0.0.1", "10.0.0.4", "fd00::1", "fd00::4"));
 
     @Test
@@ -34,5 +35,14 @@ final class NameAndAddressMappingTest {
     void only_what_is_a_members_own_changes() {
         assertThat(OWN.of("name", "etcd-node1")).isEqualTo("etcd-node4");
         assertThat(OWN.of("initial-cluster-token", "node1")).isEqualTo("node1");
+    }
+
+    @Test
+    void names_are_advertised_and_addresses_are_listened_on() {
+        assertThat(OWN.of("advertise-client-urls", "http://[fd00::1]:2379"))
+                .isEqualTo("http://kv4.test:2379");
+        assertThat(OWN.of("listen-client-urls", "http://[fd00::1]:2379"))
+                .isEqualTo("http://[fd00::4]:2379");
+        assertThat(OWN.urls("http://kv1.test:2380")).isEqualTo("http://[fd00::4]:2380");
     }
 }

@@ -1,0 +1,93 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.DowngradeAction;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The rules for joining a cluster that is in the middle of a version change. */
+final class JoinVersions {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    private JoinVersions() {}
+
+    /**
+     * Returns a healthy voter of the newest minor version. A new member may have to replay the raft
+     * log from before a downgrade, and an older binary panics at the entry that set the higher
+     * cluster version (server/etcdserver/api/membership/cluster.go, {@code SetVersion}).
+     */
+    static Optional<MemberReport.Answered> template(ClusterState cluster) {
+        return cluster.answered().stream()
+                .filter(member -> member.well() && !member.status().learner())
+                .reduce((best, next) -> minor(next).compareTo(minor(best)) > 0 ? next : best);
+    }
+
+    private static MinorVersion minor(MemberReport.Answered member) {
+        return MinorVersion.parse(member.status().version()).orElse(new MinorVersion(0, 0));
+    }
+
+    /**
+     * Returns whether an enabled downgrade must be cancelled for a join. That is only done for two
+     * voters, which cannot spare a member for a restart and so can neither finish it nor roll it
+     * back.
+     *
+     * @throws Failure if the downgrade can and must be finished first
+     */
+    static boolean mustCancelDowngrade(ClusterState cluster, long voters) throws Failure {
+        boolean enabled = isDowngradeEnabled(cluster);
+        if (enabled && voters != 2) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            "a downgrade is enabled, and no member can join until it has ended")
+                    .help(
+                            "leave the new host out with -l, and finish the downgrade with the playbook that began it; a lost member can be removed before that");
+        }
+        return enabled;
+    }
+
+    private static boolean isDowngradeEnabled(ClusterState cluster) {
+        return cluster.answered().stream()
+                .flatMap(member -> member.status().downgrade().stream())
+                .anyMatch(MemberStatus.Downgrade::enabled);
+    }
+
+    /** Cancels the downgrade and waits until no member reports it: etcd's reply proves nothing. */
+    static void cancelDowngrade(HostAccess host, MemberAccessByHost connections, Duration timeout)
+            throws Failure, InterruptedException {
+        long start = System.nanoTime();
+        while (true) {
+            ClusterState cluster = ClusterQuery.at(host, connections);
+            if (cluster.hasQuorum() && !isDowngradeEnabled(cluster)) {
+                return;
+            }
+            Duration waited = Duration.ofNanos(System.nanoTime() - start);
+            if (waited.compareTo(timeout) > 0) {
+                throw Failure.of(Failure.Kind.FAILED, "the downgrade was not cancelled")
+                        .help("check the cluster: etcd-health.yml");
+            }
+            // etcd 3.5 applies the request but never answers it.
+            Optional<String> newest = template(cluster).map(MemberReport::host);
+            for (HostAccess voter : host.partitionHosts()) {
+                if (newest.equals(Optional.of(voter.name()))) {
+                    try (EtcdClient client = MemberConnector.open(voter, connections)) {
+                        client.downgrade(
+                                DowngradeAction.CANCEL, "", EtcdClient.CALL.multipliedBy(4));
+                    }
+                }
+            }
+            host.reportProgress(
+                    "waiting (%d/%ds) for the downgrade to end"
+                            .formatted(waited.toSeconds(), timeout.toSeconds()));
+            host.pause(POLL_INTERVAL);
+        }
+    }
+}

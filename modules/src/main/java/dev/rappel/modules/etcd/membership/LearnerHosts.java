@@ -1,0 +1,56 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Finds the hosts of learners that do not serve, as after an interrupted join. A learner has no
+ * name until it has started, so it is identified by its peer URL.
+ */
+final class LearnerHosts {
+    private LearnerHosts() {}
+
+    /**
+     * Returns the host of each such learner by member id, for hosts of the play.
+     *
+     * @param addresses gives {@code etcd_address} of a host, which behind NAT is not one of its own
+     */
+    static Map<Long, String> find(
+            HostAccess host, ClusterState cluster, Function<String, Optional<String>> addresses)
+            throws Failure, InterruptedException {
+        Map<Long, String> hosts = new HashMap<>();
+        for (ListedMember member : cluster.listed()) {
+            if (!member.learner() || cluster.byId(member.id()).isPresent()) {
+                continue;
+            }
+            for (HostAccess candidate : host.partitionHosts()) {
+                if (cluster.on(candidate.name()).isEmpty()
+                        && isAt(member, candidate, addresses.apply(candidate.name()))) {
+                    hosts.putIfAbsent(member.id(), candidate.name());
+                }
+            }
+        }
+        return hosts;
+    }
+
+    private static boolean isAt(ListedMember learner, HostAccess host, Optional<String> given)
+            throws Failure, InterruptedException {
+        for (String url : learner.peerUrls()) {
+            if (url.startsWith("http") && !Endpoint.isLocalUrl(url)) {
+                String address = Endpoint.Url.parse(url).host();
+                if (given.equals(Optional.of(address))
+                        || HostRoute.to(host, address).stream().anyMatch(HostRoute::local)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

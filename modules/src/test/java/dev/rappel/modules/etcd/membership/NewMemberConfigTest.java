@@ -1,0 +1,83 @@
+package dev.rappel.modules.etcd.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.config.ConfigSources;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class NewMemberConfigTest {
+    private static final MinorVersion MINOR = new MinorVersion(3, 6);
+    private static final NameAndAddressMapping MAPPING =
+            new NameAndAddressMapping(
+                    NameAndAddressMapping.longestFirst(Map.of("a", "b")), Map.of(), Map.of());
+
+    @Test
+    void discovery_flags_are_removed() throws Failure {
+        NewMemberConfig derived =
+                derive(
+                        config(
+                                "--name a --discovery-endpoints=d:1 --discovery-token t --force-new-cluster",
+                                ""));
+        assertThat(derived.flags())
+                .containsExactlyInAnyOrder(
+                        "--name=b",
+                        "--force-new-cluster=false",
+                        "--initial-cluster=b=http://b:1",
+                        "--initial-cluster-state=existing");
+        assertThat(String.join("", derived.files().values())).doesNotContain("discovery");
+        assertThat(derived.config().value("initial-cluster-state")).hasValue("existing");
+    }
+
+    @Test
+    void discovery_keys_are_removed() throws Failure {
+        NewMemberConfig derived =
+                derive(
+                        config(
+                                "--config-file /c",
+                                "name: a\ndiscovery-config:\n  token: t\n  endpoints:\n  - d:1\ndiscovery-srv: a.test\ndata-dir: /d\n"));
+        assertThat(derived.files().get("/c"))
+                .doesNotContain("discovery", "token", "d:1")
+                .contains("data-dir: /d");
+        assertThat(derived.config().value("name")).hasValue("b");
+    }
+
+    @Test
+    void files_are_found_inside_values_and_relative_to_the_working_directory() {
+        ReferencedFiles files =
+                new ReferencedFiles(
+                        config(
+                                "--name a --peer-crl-file pki/crl.der --cert-file /c.pem --log-outputs stderr,/var/log/etcd/a.log"
+                                        + " --auth-token jwt,pub-key=/k.pub,priv-key=./k,sign-method=RS256",
+                                ""),
+                        "/srv");
+        assertThat(files.trust()).containsExactly("/srv/pki/crl.der");
+        assertThat(files.identity()).containsExactly("/c.pem");
+        assertThat(files.tokenKeys()).containsExactly("/k.pub", "/srv/k");
+        assertThat(files.logs()).containsExactly("/var/log/etcd/a.log");
+        assertThat(files.dataDir()).hasValue("/srv/a.etcd");
+    }
+
+    private static NewMemberConfig derive(MemberConfig config) throws Failure {
+        return NewMemberConfig.derive(config, MINOR, MAPPING, "b=http://b:1");
+    }
+
+    private static MemberConfig config(String flags, String file) {
+        return MemberConfig.of(
+                new ConfigSources(
+                        "etcd.service",
+                        List.of(
+                                new ConfigSources.TextFile(
+                                        "/u", "[Service]\nExecStart=/bin/etcd " + flags + "\n")),
+                        List.of(),
+                        Map.of("/c", file),
+                        Optional.empty(),
+                        Map.of()),
+                MINOR);
+    }
+}
