@@ -67,18 +67,3 @@
         spare_hosts: true
         allow_alarms: true
       run_once: true
-      register: health
-
-    - name: Warn of a cluster of two
-      debug:
-        msg: the cluster has two voters and stops if either fails; add a host to the group etcd and run this playbook again
-      run_once: true
-      when: health.voters == 2
-
-    - name: Warn of mixed versions
-      debug:
-        msg: >-
-          members run {{health.oldest}} and {{health.newest}}; bring them all to {{health.minor}}
-          with the playbook that upgrades to it or rolls back to it
-      run_once: true
-      when: health.oldest.minor != health.newest.minor

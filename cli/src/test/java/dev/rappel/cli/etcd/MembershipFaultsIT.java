@@ -118,7 +118,7 @@ final class MembershipFaultsIT {
 
         TestRoll replaced = roll.knowing("etcd1", "etcd3", "etcd4");
         assertThat(run(replaced, 0, "-e", "etcd_remove=etcd2"))
-                .contains("enabled → off", "members run 3.6.14 and 3.7.1");
+                .contains("enabled → off", "members run 3.6 and 3.7");
         LocalCommand.Result back =
                 replaced.rappel(
                         "run", Command.PLAYBOOKS.resolve("etcd-downgrade-cancel.yml"), "-y");

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,12 +38,14 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     /**
      * @param left what is to be done until it has
      * @param refusal why it cannot have one
+     * @param warnings about the cluster as the play leaves it
      */
-    public record State(List<Act> left, Optional<Failure> refusal) {
-        private static final State DONE = new State(List.of(), Optional.empty());
+    public record State(List<Act> left, Optional<Failure> refusal, List<String> warnings) {
+        private static final State DONE = new State(List.of(), Optional.empty(), List.of());
 
         public State {
             left = List.copyOf(left);
+            warnings = List.copyOf(warnings);
         }
     }
 
@@ -95,24 +98,40 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
             ClusterState cluster = ClusterQuery.at(host, connections(call));
             Optional<MemberReport.Answered> own = cluster.on(host.name());
             try {
-                // The first host reports this for the whole play.
-                if (!host.unreachableHosts().isEmpty()
-                        && host.partitionHosts().getFirst().name().equals(host.name())) {
-                    UnreachableHostsCheck.check(
-                            host.unreachableHosts(), leaving(host, call, cluster));
+                List<String> warnings = List.of();
+                // The first host reports for the whole play.
+                if (host.partitionHosts().getFirst().name().equals(host.name())) {
+                    MembersToRemove leaving = leaving(host, call, cluster);
+                    UnreachableHostsCheck.check(host.unreachableHosts(), leaving);
+                    warnings = warnings(leaving);
                 }
-                if (own.filter(a -> !a.status().learner()).isPresent()) {
-                    return State.DONE;
-                }
-                return new State(left(host, call, cluster, own), Optional.empty());
+                boolean voter = own.filter(a -> !a.status().learner()).isPresent();
+                return new State(
+                        voter ? List.of() : left(host, call, cluster, own),
+                        Optional.empty(),
+                        warnings);
             } catch (Failure refused) {
                 if (refused.kind() == Failure.Kind.UNREACHABLE) {
                     throw refused;
                 }
                 // No earlier task takes the reason away: those that it does are left out here.
-                return new State(List.of(), Optional.of(refused));
+                return new State(List.of(), Optional.of(refused), List.of());
             }
         });
+    }
+
+    private static List<String> warnings(MembersToRemove leaving) {
+        List<String> warnings = new ArrayList<>();
+        if (leaving.stayingHosts() == 2
+                && leaving.cluster().voters().stream()
+                                .filter(m -> !leaving.listed().contains(m))
+                                .count()
+                        <= 2) {
+            warnings.add(
+                    "this leaves two voters, and the cluster stops if either fails; add a third host to the play");
+        }
+        JoinVersions.mixedVersions(leaving.cluster()).ifPresent(warnings::add);
+        return warnings;
     }
 
     private static MembersToRemove leaving(
@@ -240,6 +259,13 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     @Override
     public Undo undo(State before, ModuleCall<JoinArguments> call, Change.Some<State> change) {
         return new Undo.Impossible("it has no vote before it serves, and goes on when run again");
+    }
+
+    @Override
+    public Optional<Message> message(State state, ModuleCall<JoinArguments> call) {
+        return state.warnings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Message(new Value.Text(String.join("\n", state.warnings)), 0));
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The rules for joining a cluster that is in the middle of a version change. */
@@ -29,6 +30,17 @@ final class JoinVersions {
         return cluster.answered().stream()
                 .filter(member -> member.well() && !member.status().learner())
                 .reduce((best, next) -> minor(next).compareTo(minor(best)) > 0 ? next : best);
+    }
+
+    /** A warning if the members run more than one minor version. */
+    static Optional<String> mixedVersions(ClusterState cluster) {
+        List<MinorVersion> minors =
+                cluster.answered().stream().map(JoinVersions::minor).distinct().sorted().toList();
+        return minors.size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        "members run %s and %s; the version change is not finished"
+                                .formatted(minors.getFirst(), minors.getLast()));
     }
 
     private static MinorVersion minor(MemberReport.Answered member) {

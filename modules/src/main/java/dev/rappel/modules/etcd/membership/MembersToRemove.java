@@ -109,6 +109,11 @@ record MembersToRemove(
                         && there.option("name").filter(names::contains).isPresent());
     }
 
+    /** The number of hosts in the play that keep or get a member. */
+    long stayingHosts() {
+        return cluster.seen().stream().filter(report -> !concern(report.host())).count();
+    }
+
     /** The word by which a member can be named for certain. */
     static String name(ListedMember member) {
         return member.name().isEmpty() ? MemberStatus.hex(member.id()) : member.name();

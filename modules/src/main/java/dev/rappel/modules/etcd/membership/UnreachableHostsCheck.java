@@ -40,8 +40,8 @@ final class UnreachableHostsCheck {
                                                                 .equals(name))
                                         .allMatch(member -> cluster.byId(member.id()).isEmpty()))
                         .count();
-        long voters = reachable.stream().filter(host -> !leaving.concern(host)).count();
-        if (unexplained.size() > lostElsewhere || voters % 2 == 0) {
+
+        if (unexplained.size() > lostElsewhere || leaving.stayingHosts() % 2 == 0) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
                             "%s cannot be reached and cannot join, so the cluster would have fewer voters than intended"
