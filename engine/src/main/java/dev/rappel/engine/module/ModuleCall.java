@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One use of a module: a task, on one host, with everything the engine worked out beforehand.
@@ -23,6 +24,8 @@ import java.util.function.Function;
  * @param elsewhere gives the arguments that this task has on another host, by its name
  * @param resumed the result that this task had in the run that is resumed, for modules that {@link
  *     Module#choosesPhase}
+ * @param excludedHosts gives the hosts that the play's pattern selects but that take no part, as
+ *     after {@code --limit}: the inventory's address of each, by its name
  * @param <A> the module's argument record
  */
 public record ModuleCall<A extends Record>(
@@ -33,7 +36,8 @@ public record ModuleCall<A extends Record>(
         Set<String> secret,
         Optional<Value.Fields> done,
         Function<String, Optional<A>> elsewhere,
-        Optional<Value.Fields> resumed) {
+        Optional<Value.Fields> resumed,
+        Supplier<SequencedMap<String, String>> excludedHosts) {
     public ModuleCall {
         judged = Map.copyOf(judged);
         values = Map.copyOf(values);
@@ -50,7 +54,16 @@ public record ModuleCall<A extends Record>(
             Set<String> secret,
             Optional<Value.Fields> done,
             Function<String, Optional<A>> elsewhere) {
-        this(args, judged, values, contents, secret, done, elsewhere, Optional.empty());
+        this(
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                Optional.empty(),
+                LinkedHashMap::new);
     }
 
     /** A call of a task that is the same on all hosts. */
@@ -93,13 +106,29 @@ public record ModuleCall<A extends Record>(
     /** The same call after its acts gave this back. */
     public ModuleCall<A> done(Value.Fields given) {
         return new ModuleCall<>(
-                args, judged, values, contents, secret, Optional.of(given), elsewhere, resumed);
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                Optional.of(given),
+                elsewhere,
+                resumed,
+                excludedHosts);
     }
 
     /** The same call, of a task that had this result in the run that is resumed. */
     public ModuleCall<A> resuming(Value.Fields result) {
         return new ModuleCall<>(
-                args, judged, values, contents, secret, done, elsewhere, Optional.of(result));
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                done,
+                elsewhere,
+                Optional.of(result),
+                excludedHosts);
     }
 
     /** A text field of the {@link #resumed} result. */

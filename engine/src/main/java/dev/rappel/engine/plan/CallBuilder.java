@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Gathers the arguments of one call. */
 final class CallBuilder<A extends Record> {
@@ -287,6 +288,7 @@ final class CallBuilder<A extends Record> {
             RunAs rights,
             boolean changedEarlier,
             SourceSpan span,
+            Supplier<SequencedMap<String, String>> excludedHosts,
             Function<String, Optional<A>> elsewhere) {
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<A> args = decode(span, problems);
@@ -299,7 +301,15 @@ final class CallBuilder<A extends Record> {
         return ready(
                 own,
                 new ModuleCall<>(
-                        args.get(), judged, values, contents, secret, Optional.empty(), elsewhere),
+                        args.get(),
+                        judged,
+                        values,
+                        contents,
+                        secret,
+                        Optional.empty(),
+                        elsewhere,
+                        Optional.empty(),
+                        excludedHosts),
                 title,
                 on,
                 rights,

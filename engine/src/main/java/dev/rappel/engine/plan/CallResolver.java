@@ -356,6 +356,7 @@ public final class CallResolver {
                 rights,
                 isChangedEarlier(task, host.name()),
                 task.span(),
+                play::excludedHosts,
                 other ->
                         other.equals(here) || other.equals(host.name())
                                 ? Optional.empty()

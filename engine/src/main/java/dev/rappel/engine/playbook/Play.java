@@ -4,6 +4,7 @@ import dev.rappel.engine.text.SourceSpan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -60,6 +61,13 @@ public record Play(
                 ifStopped,
                 tasks,
                 span);
+    }
+
+    /** The address of each host that the pattern selects and that is not in {@link #hosts}. */
+    public SequencedMap<String, String> excludedHosts() {
+        SequencedMap<String, String> addresses = names.addresses(pattern, span);
+        hosts.forEach(addresses::remove);
+        return addresses;
     }
 
     /** The name, or the pattern where there is none. */

@@ -1,14 +1,20 @@
 package dev.rappel.engine.playbook;
 
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.TextPositions;
 import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -62,6 +68,25 @@ public final class PlayNames {
     /** A host of the inventory, by its name. */
     public Optional<Host> host(String name) {
         return inventory.flatMap(i -> i.host(name));
+    }
+
+    /** The {@code ansible_host}, or else the name, of each host that a valid pattern selects. */
+    SequencedMap<String, String> addresses(String pattern, SourceSpan span) {
+        DiagnosticCollector ignored = new DiagnosticCollector();
+        List<Host> selected =
+                HostPattern.parse(pattern, TextPositions.whole(span), ignored)
+                        .flatMap(parsed -> inventory.map(all -> parsed.select(all, ignored)))
+                        .orElse(List.of());
+        SequencedMap<String, String> addresses = new LinkedHashMap<>();
+        for (Host host : selected) {
+            addresses.put(
+                    host.name(),
+                    bindings(host, List.of(), _ -> new NameBindings.Absent()).find("ansible_host")
+                                    instanceof NameBindings.Known(Value.Scalar address)
+                            ? address.written()
+                            : host.name());
+        }
+        return addresses;
     }
 
     /** A host's variables in layers, without those of tasks and {@code -e}. */

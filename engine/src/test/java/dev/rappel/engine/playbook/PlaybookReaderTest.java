@@ -73,6 +73,16 @@ final class PlaybookReaderTest {
         assertThat(codes()).containsExactly("R0235");
     }
 
+    @Test
+    void a_play_knows_the_hosts_that_the_limit_excludes() {
+        assertThat(
+                        read("- hosts: a1,a2\n  tasks: []\n", only("a2"))
+                                .plays()
+                                .getFirst()
+                                .excludedHosts())
+                .containsExactly(Map.entry("a1", "a1"));
+    }
+
     private PlaybookContext only(String limit) {
         return new PlaybookContext(
                 SampleModules.ALL,
