@@ -16,12 +16,16 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
 import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Removes old programs and copies of the configuration that earlier changes left on a host. */
 final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.State> {
@@ -41,7 +45,8 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                             """
                             Nothing is left on the host of earlier changes of etcd: programs of other versions \
                             beside the installed ones, staged releases, copies of the configuration and \
-                            certificates of before, and data that a restore has replaced. The ways back need \
+                            certificates of before, data that a restore has staged or replaced, data of a \
+                            removed member, and temporary files of interrupted runs. The ways back need \
                             them, so clean up once the change is there to stay.\
                             """,
                             """
@@ -52,6 +57,18 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                     .results(
                             new DeclaredOutput(
                                     "size", ValueType.Simple.WHOLE, "Bytes that are left there."));
+
+    private static final List<String> TLS_FILE_OPTIONS =
+            Stream.of("", "peer-")
+                    .flatMap(side ->
+                            Stream.of(
+                                            "trusted-ca-file",
+                                            "cert-file",
+                                            "key-file",
+                                            "client-cert-file",
+                                            "client-key-file")
+                                    .map(side::concat))
+                    .toList();
 
     private final MemberDiscovery discovery;
 
@@ -73,16 +90,30 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         });
     }
 
-    private static List<Leftover> leftovers(HostAccess host, DiscoveredMember member)
+    static List<Leftover> leftovers(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         List<String> parameters = new ArrayList<>(List.of(member.unit()));
-        member.programs().values().stream().map(Program::path).forEach(parameters::add);
+        for (Program program : member.programs().values()) {
+            parameters.add(program.path());
+            program.link().map(VersionLink::path).ifPresent(parameters::add);
+        }
+        // A kept etcdutl may outlive the installed one, which 3.4 does not have.
+        Optional.ofNullable(member.programs().get("etcd"))
+                .ifPresent(etcd ->
+                        parameters.add(Path.of(etcd.path()).resolveSibling("etcdutl").toString()));
         parameters.add("--");
         member.texts().stream().map(FoundText::path).distinct().forEach(parameters::add);
+        member.past().stream().map(DiscoveredMember.Past::path).forEach(parameters::add);
+        Optional<MemberConfig> config = RestartHindrances.minor(member).map(member::config);
+        for (String option : TLS_FILE_OPTIONS) {
+            config.flatMap(c -> c.value(option))
+                    .filter(path -> path.startsWith("/"))
+                    .ifPresent(parameters::add);
+        }
         parameters.add("--");
         member.data().stream().map(DataFolder::path).forEach(parameters::add);
-        RestartHindrances.minor(member)
-                .flatMap(minor -> member.config(minor).value("wal-dir"))
+        config.flatMap(c -> c.value("wal-dir"))
+                .filter(path -> path.startsWith("/"))
                 .ifPresent(parameters::add);
         ScriptResult reply =
                 host.run(
@@ -95,6 +126,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         }
         return reply.out()
                 .lines()
+                .distinct()
                 .map(line -> line.split("\t", 2))
                 .map(parts -> new Leftover(parts[1], Long.parseLong(parts[0]) << 10))
                 .toList();

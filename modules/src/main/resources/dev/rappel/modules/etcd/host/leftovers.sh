@@ -1,25 +1,40 @@
-# What changes of the member left behind, each with its size in KiB: $1 the unit, then programs, --, files of its
-# configuration, --, its data directories
-size() { [ ! -e "$1" ] || du -sk -- "$1"; }
+# What changes of the member left behind, each with its size in KiB: $1 the unit, then binaries and the links that lead to
+# them, --, configuration and certificate files, --, data and WAL directories
+size() {
+  for f do
+    if [ -e "$f" ] || [ -L "$f" ]; then du -sk -- "$f"; fi
+  done
+}
+# Interrupted uploads into the directory $1, named after a process that is gone.
+uploads() {
+  for upload in "$1"/.rappel.[0-9]*; do [ -e "/proc/${upload##*.}" ] || size "$upload"; done
+}
 u=$1; shift
 while [ "$1" != -- ]; do
-  for f in "$1".[0-9]*; do size "$f"; done
+  if [ -L "$1" ] && [ -d "$1" ]; then
+    # A link to one of several version directories, which are the operator's; a partial copy is ours.
+    real=$(readlink -f -- "$1")
+    size "$1.rappel-new" "${real%/*}"/*.rappel-new
+  else
+    size "$1".[0-9]* "$1.rappel-new"
+  fi
   shift
 done
 shift
-folders=' '
 while [ "$1" != -- ]; do
-  at=${1%/*}
-  for f in "$at/.${1##*/}".rappel-[0-9]*; do size "$f"; done
-  # Certificates lie beside the authority's, as a rule.
-  case $folders in
-  *" $at "*) ;;
-  *) folders="$folders$at " && for f in "$at"/.*.rappel-before; do size "$f"; done ;;
-  esac
+  for file in "$1" "$(readlink -f -- "$1")"; do
+    [ -n "$file" ] || continue
+    at=${file%/*}
+    size "$at/.${file##*/}".rappel-[0-9]* "$at"/.*.rappel-new "$at"/.*.rappel-before
+    uploads "$at"
+  done
   shift
 done
 shift
 for d do
-  for f in "$d"/member.before-*; do size "$f"; done
+  size "$d"/member.before-* "$d"/member.removed-* "$d"/removed-[0-9]*-[0-9]* "$d/restoring"
 done
-for f in /var/lib/rappel/etcd/[0-9]* "/var/lib/rappel/etcd/config/$u".[0-9]*; do size "$f"; done
+own=/var/lib/rappel/etcd
+size "/etc/systemd/system/$u.d"/.*.rappel-* "$own"/[0-9]* "$own/config/$u".[0-9]* "$own/image.tar" "$own"/manifests/* /var/lib/rappel/early
+uploads "/etc/systemd/system/$u.d"
+uploads "$own"
