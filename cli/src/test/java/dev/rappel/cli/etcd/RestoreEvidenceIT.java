@@ -65,7 +65,9 @@ final class RestoreEvidenceIT {
         for (String host : roll.hosts()) {
             roll.host(host).exec("nft delete table inet local_clients");
         }
-        assertBlocked(plan(roll, "-l", "etcd4")); // the learner
+        LocalCommand.Result learner = plan(roll, "-l", "etcd4");
+        assertThat(learner.status()).as(learner.out() + learner.err()).isEqualTo(4);
+        assertThat(learner.out()).contains("the cluster serves there");
 
         // One voter restarts without a quorum, one is stopped, one fails to start.
         roll.host("etcd2").exec("systemctl kill -s KILL etcd; systemctl stop etcd");

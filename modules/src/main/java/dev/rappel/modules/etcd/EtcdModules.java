@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd;
 
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
+import dev.rappel.engine.module.UserCacheFolder;
 import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.certificates.CertificateFilesModule;
 import dev.rappel.modules.etcd.certificates.RenewalPreflightModule;
@@ -22,6 +23,7 @@ import dev.rappel.modules.etcd.preflight.PreflightModule;
 import dev.rappel.modules.etcd.restore.RestoreModule;
 import dev.rappel.modules.etcd.restore.RestorePreflightModule;
 import dev.rappel.modules.etcd.snapshot.SnapshotModule;
+import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.space.CompactionModule;
 import dev.rappel.modules.etcd.space.DefragModule;
 import dev.rappel.modules.etcd.space.QuotaModule;
@@ -36,6 +38,8 @@ import java.util.List;
 /** The modules that know etcd. */
 public final class EtcdModules implements ModuleSource {
     private final MemberModules host = new MemberModules();
+    private final SnapshotReader snapshots =
+            new SnapshotReader(UserCacheFolder.ofThisUser().resolve("snapshots"));
 
     @Override
     public String name() {
@@ -64,9 +68,9 @@ public final class EtcdModules implements ModuleSource {
                         () -> new CertificateFilesModule(host.discovery())),
                 new ModuleRegistration(
                         RestorePreflightModule.SPEC,
-                        () -> new RestorePreflightModule(host.discovery())),
+                        () -> new RestorePreflightModule(host.discovery(), snapshots)),
                 new ModuleRegistration(
-                        RestoreModule.SPEC, () -> new RestoreModule(host.discovery())),
+                        RestoreModule.SPEC, () -> new RestoreModule(host.discovery(), snapshots)),
                 new ModuleRegistration(CompactionModule.SPEC, CompactionModule::new),
                 new ModuleRegistration(DefragModule.SPEC, DefragModule::new),
                 new ModuleRegistration(QuotaModule.SPEC, QuotaModule::new),

@@ -6,7 +6,6 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
-import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -22,7 +21,8 @@ import java.util.stream.Stream;
  *
  * @param state how far its data is restored, as {@code look.sh} tells it
  */
-record MemberToRestore(String host, DiscoveredMember member, Map<String, String> state) {
+record MemberToRestore(
+        String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
     private static final long KIB = 1024;
     private static final MinorVersion KNOWS_FORMATS = new MinorVersion(3, 6);
 
@@ -46,19 +46,18 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                                                 ScriptFactory.text(
                                                         MemberToRestore.class, "look.sh"),
                                                 folder.get(),
-                                                program(member).map(Program::path).orElse(""))),
+                                                RestoreTool.find(member).orElse(""),
+                                                walDir(member))),
                                 "the data of etcd cannot be looked at");
-        return new MemberToRestore(host.name(), member, state);
-    }
-
-    /** Since 3.5 there is etcdutl for this, and from 3.6 on etcdctl cannot do it any more. */
-    private static Optional<Program> program(DiscoveredMember member) {
-        return Optional.ofNullable(member.programs().get("etcdutl"))
-                .or(() -> Optional.ofNullable(member.programs().get("etcdctl")));
+        return new MemberToRestore(
+                host.name(),
+                member,
+                state,
+                folder.isEmpty() ? StoredData.NONE : StoredData.read(host, folder.get(), state));
     }
 
     String tool() {
-        return program(member).map(Program::path).orElseThrow();
+        return RestoreTool.find(member).orElseThrow();
     }
 
     String dataDir() {
@@ -81,8 +80,12 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
 
     /** The directory of its write-ahead log; empty where that is in the data directory. */
     String walDir() {
+        return walDir(member);
+    }
+
+    private static String walDir(DiscoveredMember member) {
         return member.option("wal-dir")
-                .filter(wal -> !wal.startsWith(dataDir() + "/member/"))
+                .filter(wal -> !wal.startsWith(member.option("data-dir").orElse("") + "/member/"))
                 .orElse("");
     }
 
@@ -136,14 +139,54 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     MemberToRestore prepared(String token) {
         Map<String, String> then = new HashMap<>(state);
         then.put("ready", token);
-        return new MemberToRestore(host, member, then);
+        return new MemberToRestore(host, member, then, data);
     }
 
     /** The same with the cluster's data in use. */
     MemberToRestore restored(String token) {
         Map<String, String> then = new HashMap<>(state);
         then.put("live", token);
-        return new MemberToRestore(host, member, then);
+        return new MemberToRestore(host, member, then, data);
+    }
+
+    /** The revision bump with which its live or staged data of this token was created. */
+    Optional<Long> bumpOf(RestoreToken token) {
+        return Stream.of("live", "ready")
+                .filter(kind -> token.text().equals(state.get(kind)))
+                .findFirst()
+                .map(kind -> state.getOrDefault(kind + "_bump", ""))
+                // Earlier releases recorded none, and always used the same.
+                .map(bump ->
+                        !bump.isEmpty()
+                                ? Long.parseLong(bump)
+                                : canBumpRevision() ? RevisionBump.STEP : 0);
+    }
+
+    /** Whether a restore has replaced this member's data and has yet to replace the other's. */
+    boolean awaits(MemberToRestore other) {
+        if (state.containsKey("replacing")
+                && token("ready")
+                        .filter(ready ->
+                                other.isPrepared(ready.text()) || other.isRestored(ready.text()))
+                        .isPresent()) {
+            return true; // its separate WAL directory is replaced already
+        }
+        return token("live")
+                .filter(live ->
+                        other.isPrepared(live.text())
+                                || (other.data
+                                                .cluster()
+                                                .filter(data.ancestors()::contains)
+                                                .isPresent()
+                                        && data.members().stream()
+                                                .anyMatch(listed ->
+                                                        listed.peerUrls().stream()
+                                                                .anyMatch(other::hasPeerUrl))))
+                .isPresent();
+    }
+
+    boolean hasPeerUrl(String url) {
+        return List.of(peerUrls().split(",", -1)).contains(url);
     }
 
     boolean hasData() {
@@ -186,10 +229,11 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                     "leave such hosts out, as with -l 'etcd,!%s', and make members of them afterwards: etcd-replace-member.yml"
                             .formatted(host));
         }
-        if (!program(member).flatMap(Program::version).map(MinorVersion::of).equals(minor())) {
+        if (RestoreTool.find(member).isEmpty()) {
             return problem(
-                    "it has no etcdutl of the version of its etcd",
-                    "put that of the same release beside etcd; before 3.5 it is etcdctl");
+                    "it has no etcdutl %s to restore the snapshot with"
+                            .formatted(minor().orElseThrow()),
+                    "copy etcdutl from the release archive of its etcd into the directory of etcd; before 3.5, etcdctl");
         }
         if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {
             return problem(
@@ -207,12 +251,9 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         return member.installed().map(MinorVersion::of);
     }
 
-    /**
-     * The reason why it cannot have a snapshot's data.
-     *
-     * @param bytes the size of the snapshot
-     */
-    Optional<ClusterProblem> hindrance(SnapshotSummary snapshot, long bytes) {
+    /** The reason why it cannot have a snapshot's data. */
+    Optional<ClusterProblem> hindrance(SnapshotSummary snapshot) {
+        long bytes = snapshot.content().size();
         Optional<ClusterProblem> found = hindrance();
         if (found.isPresent()) {
             return found;
@@ -221,7 +262,10 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         Optional<MinorVersion> other =
                 snapshot.minor()
                         .filter(taken -> !taken.equals(here))
-                        .or(() -> snapshot.storage().filter(data -> isTooNew(data, here)));
+                        .or(() ->
+                                snapshot.backend()
+                                        .storage()
+                                        .filter(format -> isTooNew(format, here)));
         if (other.isPresent()) {
             return problem(
                     "it has etcd %s, and the snapshot is of %s".formatted(here, other.get()),

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
@@ -10,16 +9,18 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.MemberScripts;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import dev.rappel.modules.systemd.DependentUnits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The acts that bring a member into the new cluster, in the order in which they are done. */
-record RestoreActs(MemberToRestore member, RestoreArguments args, FileContent.Local snapshot) {
+record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummary snapshot) {
     /** The time that systemd itself takes, besides the waiting. */
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
@@ -30,17 +31,16 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, FileContent.Lo
         words.addAll(List.of(member.tool(), "snapshot", "restore", file));
         words.addAll(List.of("--name", member.name(), "--initial-cluster", args.members()));
         words.addAll(List.of("--initial-advertise-peer-urls", member.peerUrls()));
-        if (args.bumpRevision() > 0) {
-            words.addAll(List.of("--bump-revision", Long.toString(args.bumpRevision())));
-            words.add("--mark-compacted");
+        if (!snapshot.hasHash()) {
+            words.add("--skip-hash-check");
         }
         return Act.quiet(
                 Act.Kind.CREATE,
                 folder,
                 "the data of the snapshot, %s, beside the present data"
-                        .formatted(QuantityText.size(snapshot.size())),
+                        .formatted(QuantityText.size(snapshot.content().size())),
                 step("folder.sh", MARGIN, member.dataDir(), member.owner()),
-                new Step.Put(new Upload(snapshot, file, "600", Optional.empty())),
+                new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
                 step("unpack.sh", args.deadline(), words.toArray(String[]::new)));
     }
 
@@ -94,13 +94,13 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, FileContent.Lo
                 "");
     }
 
-    /** The step with the new cluster's token, which each run makes anew, so that no plan has it. */
-    static Step with(String token, Step step) {
+    /** The step with variables that each run determines again, and that no plan contains. */
+    static Step with(Map<String, String> variables, Step step) {
         if (!(step instanceof Step.Run(Script script))) {
             return step;
         }
         LinkedHashMap<String, Value> environment = new LinkedHashMap<>(script.environment());
-        environment.put("token", new Value.Text(token));
+        variables.forEach((name, value) -> environment.put(name, new Value.Text(value)));
         return new Step.Run(
                 new Script(script.text(), script.parameters(), environment, script.deadline()));
     }

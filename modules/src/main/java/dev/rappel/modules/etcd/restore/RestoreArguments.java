@@ -12,7 +12,8 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.restore}. */
 public record RestoreArguments(
-        @Doc("The snapshot, a file on the machine that runs rappel.")
+        @Doc(
+                        "The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, which may be compressed with gzip.")
                 @ExampleValue("backups/etcd-prod.db")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 String snapshot,

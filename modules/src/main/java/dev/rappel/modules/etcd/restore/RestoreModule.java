@@ -21,16 +21,32 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
+import dev.rappel.modules.etcd.snapshot.SnapshotReader;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import net.schmizz.sshj.common.Message;
 
 /** Restores a member of a new cluster from a snapshot. */
 public final class RestoreModule implements Module<RestoreArguments, RestoreModule.State> {
-    /** The member as it was found. */
-    record State(MemberToRestore member) {}
+    /**
+     * The member as it was found.
+     *
+     * @param splits the members outside the new cluster that serve
+     */
+    record State(MemberToRestore member, SnapshotSummary snapshot, List<ClusterProblem> splits) {
+        State {
+            splits = List.copyOf(splits);
+        }
+
+        State with(MemberToRestore changed) {
+            return new State(changed, snapshot, splits);
+        }
+    }
 
     public static final ModuleSpec<RestoreArguments> SPEC =
             ModuleSpec.of(
@@ -60,9 +76,11 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                                             + " had none."));
 
     private final MemberDiscovery discovery;
+    private final SnapshotReader snapshots;
 
-    public RestoreModule(MemberDiscovery discovery) {
+    public RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots) {
         this.discovery = discovery;
+        this.snapshots = snapshots;
     }
 
     @Override
@@ -72,16 +90,48 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<RestoreArguments> call) {
-        String unit = call.args().access().unit();
-        return new ObservationMethod.Direct<>(
-                host -> new State(MemberToRestore.on(host, discovery, unit)));
+        return new ObservationMethod.Direct<>(host -> {
+            MemberToRestore member =
+                    MemberToRestore.on(host, discovery, call.args().access().unit());
+            return new State(
+                    member,
+                    snapshots.open(SnapshotArgument.of(call)),
+                    splits(host, member, call.args()));
+        });
+    }
+
+    /** Staging takes time, in which members that the preflight found down may have come back. */
+    private static List<ClusterProblem> splits(
+            HostAccess host, MemberToRestore member, RestoreArguments args)
+            throws Failure, InterruptedException {
+        if (args.stage() || member.isRestored(args.token())) {
+            return List.of();
+        }
+        List<MemberToRestore> own = List.of(member);
+        // Only the preflight knows the other hosts' member ids; here their names stand in for
+        // those.
+        Set<String> names = ExcludedMember.urlsByName(args.members()).keySet();
+        List<ExcludedMember> excluded =
+                ExcludedMember.of(own, args.members(), Map.of()).stream()
+                        .filter(other -> !names.contains(other.name()))
+                        .toList();
+        return ExcludedMemberProbe.all(
+                        excluded,
+                        List.of(host),
+                        args.access(),
+                        listed -> names.contains(listed.name()),
+                        QuorumProbe.BRIEF)
+                .stream()
+                .filter(probe -> probe.finding() == ExcludedMemberProbe.Finding.SERVES)
+                .flatMap(probe -> probe.problem(own).stream())
+                .toList();
     }
 
     @Override
     public State predict(State observed, ModuleCall<RestoreArguments> call, List<Act> earlier) {
         MemberToRestore member = observed.member;
         return earlier.stream().anyMatch(act -> act.subject().equals(member.stagingFolder()))
-                ? new State(member.prepared(call.args().token()))
+                ? observed.with(member.prepared(call.args().token()))
                 : observed;
     }
 
@@ -92,8 +142,12 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         if (hindrance.isPresent()) {
             return new Change.Blocked<>(hindrance.get().seen(), hindrance.get().help());
         }
+        if (!state.splits.isEmpty()) {
+            return new Change.Blocked<>(
+                    ClusterProblem.seen(state.splits), ClusterProblem.help(state.splits));
+        }
         String token = call.args().token();
-        RestoreActs may = new RestoreActs(member, call.args(), SnapshotArgument.of(call));
+        RestoreActs may = new RestoreActs(member, call.args(), state.snapshot);
         boolean restored = member.isRestored(token);
         List<Act> acts = new ArrayList<>();
         if (!restored && !member.isPrepared(token)) {
@@ -114,18 +168,17 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
             return new Change.None<>();
         }
         return call.args().stage()
-                ? new Change.Some<>(acts, new State(member.prepared(token)), Set.of())
-                : new Change.Some<>(acts, new State(member.restored(token)), Set.of("kept"));
+                ? new Change.Some<>(acts, state.with(member.prepared(token)), Set.of())
+                : new Change.Some<>(acts, state.with(member.restored(token)), Set.of("kept"));
     }
 
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
             throws Failure, InterruptedException {
         boolean ofData = act.subject().startsWith("/");
+        Map<String, String> variables = ofData ? variables(host, call) : Map.of();
         for (Step step : act.steps()) {
-            ScriptResult reply =
-                    StepRunner.run(
-                            host, ofData ? RestoreActs.with(call.args().token(), step) : step);
+            ScriptResult reply = StepRunner.run(host, RestoreActs.with(variables, step));
             if (!reply.ok()) {
                 throw ofData
                         ? StepRunner.failure(act.subject() + " could not be made", reply)
@@ -133,6 +186,24 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
             }
         }
         return ModuleCall.nothing();
+    }
+
+    /** What the scripts record with the restored data. */
+    private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
+            throws Failure, InterruptedException {
+        Set<String> ancestors =
+                new TreeSet<>(
+                        MemberToRestore.on(host, discovery, call.args().access().unit())
+                                .data()
+                                .lineage());
+        snapshots.open(SnapshotArgument.of(call)).cluster().ifPresent(ancestors::add);
+        return Map.of(
+                "token",
+                call.args().token(),
+                "bump",
+                Long.toString(call.args().bumpRevision()),
+                "ancestors",
+                String.join(" ", ancestors));
     }
 
     /**

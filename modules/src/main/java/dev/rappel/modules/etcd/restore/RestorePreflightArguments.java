@@ -2,15 +2,18 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
+import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import java.util.Optional;
 
 /** Arguments of {@code etcd.restore_preflight}. */
 public record RestorePreflightArguments(
-        @Doc("The snapshot, a file on the machine that runs rappel.")
+        @Doc(
+                        "The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, which may be compressed with gzip.")
                 @ExampleValue("backups/etcd-prod.db")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 String snapshot,
@@ -18,4 +21,9 @@ public record RestorePreflightArguments(
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean whileServing,
+        @Doc(
+                        "The id of the cluster that the snapshot is from; needed where that is not the hosts' cluster.")
+                @DefaultFromVariable("etcd_restore_from_cluster")
+                @ExampleValue("cdf818194e3a8c32")
+                Optional<String> fromCluster,
         @FlattenedRecord MemberAccess access) {}

@@ -1,9 +1,7 @@
 package dev.rappel.modules.etcd.restore;
 
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
-import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -18,11 +16,10 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
+import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +36,14 @@ public final class RestorePreflightModule
     /**
      * The cluster as it was found.
      *
-     * @param inconclusive the probes of members that may be serving
+     * @param quorum the probes of the hosts' members
+     * @param excluded the probes of the members that are left out
      */
-    record State(RestoredCluster cluster, List<QuorumProbe> inconclusive) {
+    record State(
+            RestoredCluster cluster, List<QuorumProbe> quorum, List<ExcludedMemberProbe> excluded) {
         State {
-            inconclusive = List.copyOf(inconclusive);
+            quorum = List.copyOf(quorum);
+            excluded = List.copyOf(excluded);
         }
     }
 
@@ -54,7 +54,8 @@ public final class RestorePreflightModule
                             """
                             A new cluster can be made of a snapshot on the hosts of the play: the snapshot is whole \
                             and opens, each host has an etcd of its version and room for the data, and no quorum \
-                            serves any more. Tells what the snapshot holds and what is lost. The task's result says \
+                            serves any more, also among the members that the play leaves out. The hosts and the snapshot \
+                            belong to one cluster. Tells what the snapshot holds and what is lost. The task's result says \
                             how `etcd.restore` makes the cluster; where a run was cut off, it is the same one again.\
                             """,
                             """
@@ -83,13 +84,12 @@ public final class RestorePreflightModule
                                     ValueType.Simple.WHOLE,
                                     "The newest revision in the snapshot."));
 
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
-
     private final MemberDiscovery discovery;
+    private final SnapshotReader snapshots;
 
-    public RestorePreflightModule(MemberDiscovery discovery) {
+    public RestorePreflightModule(MemberDiscovery discovery, SnapshotReader snapshots) {
         this.discovery = discovery;
+        this.snapshots = snapshots;
     }
 
     @Override
@@ -111,8 +111,7 @@ public final class RestorePreflightModule
             throws Failure, InterruptedException {
         MemberAccessByHost connections =
                 MemberAccessByHost.of(call, RestorePreflightArguments::access);
-        FileContent.Local file = SnapshotArgument.of(call);
-        SnapshotSummary snapshot = SnapshotSummary.of(file.file());
+        SnapshotSummary snapshot = snapshots.open(SnapshotArgument.of(call));
         List<MemberToRestore> members =
                 Parallel.all(
                         host.partitionHosts(),
@@ -125,7 +124,6 @@ public final class RestorePreflightModule
         RestoredCluster cluster =
                 RestoredCluster.of(
                         snapshot,
-                        file.size(),
                         members,
                         quorum.stream().anyMatch(QuorumProbe::serves),
                         call.args().whileServing(),
@@ -135,7 +133,16 @@ public final class RestorePreflightModule
                         .map(RestoreToken::new)
                         .map(cluster::resuming)
                         .orElse(cluster),
-                QuorumProbe.inconclusive(quorum));
+                quorum,
+                ExcludedMemberProbe.all(
+                        ExcludedMember.of(
+                                members, cluster.initialCluster(), call.excludedHosts().get()),
+                        host.partitionHosts(),
+                        connections,
+                        listed ->
+                                ExcludedMember.isIncluded(
+                                        listed, members, cluster.initialCluster()),
+                        QuorumProbe.CERTAIN));
     }
 
     @Override
@@ -144,7 +151,12 @@ public final class RestorePreflightModule
         if (cluster.isDone() || call.done().isPresent()) {
             return new Change.None<>();
         }
-        List<ClusterProblem> problems = new ArrayList<>(cluster.problems());
+        List<ClusterProblem> problems = new ArrayList<>();
+        new ClusterLineage(cluster.members())
+                .problem(cluster.snapshot(), call.args().fromCluster())
+                .ifPresent(problems::add);
+        state.excluded.forEach(probe -> probe.problem(cluster.members()).ifPresent(problems::add));
+        problems.addAll(cluster.problems());
         if (call.resumed().isPresent()) {
             problems.addAll(cluster.resumeProblems());
         }
@@ -157,51 +169,21 @@ public final class RestorePreflightModule
         }
         if (cluster.serves() && !call.args().whileServing()) {
             return new Change.Blocked<>(
-                    "the cluster serves: a restore would stop it, and lose all writes since the"
-                            + " snapshot was taken",
+                    "the cluster serves on %s: a restore would stop it, and lose all writes since the snapshot was taken"
+                            .formatted(
+                                    state.quorum.stream()
+                                            .filter(QuorumProbe::serves)
+                                            .map(QuorumProbe::host)
+                                            .collect(Collectors.joining(", "))),
                     QuorumProbe.ALL_THE_SAME);
         }
-        if (!state.inconclusive.isEmpty() && !call.args().whileServing()) {
+        List<QuorumProbe> inconclusive = QuorumProbe.inconclusive(state.quorum);
+        if (!inconclusive.isEmpty() && !call.args().whileServing()) {
             return new Change.Blocked<>(
-                    QuorumProbe.explain(state.inconclusive),
+                    QuorumProbe.explain(inconclusive),
                     "see etcd-health.yml; " + QuorumProbe.ALL_THE_SAME);
         }
-        return new Change.Some<>(warnings(cluster), state, Set.of());
-    }
-
-    /** Told once, for whoever reads the plan. */
-    private static List<Act> warnings(RestoredCluster cluster) {
-        SnapshotSummary snapshot = cluster.snapshot();
-        List<Act> told = new ArrayList<>();
-        told.add(
-                Act.quiet(
-                        Act.Kind.CHECK,
-                        "outage",
-                        "all members are stopped, and the cluster serves nobody until they run with"
-                                + " the restored data"));
-        told.add(
-                Act.quiet(
-                        Act.Kind.CHECK,
-                        "data loss",
-                        "every write since %s is lost: the snapshot ends there, at revision %d"
-                                .formatted(TIME.format(snapshot.time()), snapshot.revision())));
-        told.add(
-                Act.quiet(
-                        Act.Kind.CHECK,
-                        "new cluster",
-                        cluster.members().stream()
-                                .map(MemberToRestore::host)
-                                .collect(Collectors.joining(", "))));
-        if (cluster.bumpRevision() == 0) {
-            told.add(
-                    Act.quiet(
-                            Act.Kind.CHECK,
-                            "caches",
-                            "this etcd is too old to tell clients that the data is another one:"
-                                    + " restart those that keep a cache, such as kube-apiserver and"
-                                    + " controllers, afterwards"));
-        }
-        return told;
+        return new Change.Some<>(RestoreNotices.of(cluster, state.excluded), state, Set.of());
     }
 
     @Override

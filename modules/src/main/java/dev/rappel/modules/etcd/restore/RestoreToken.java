@@ -33,6 +33,11 @@ record RestoreToken(String text) {
         return stamp().compareTo(other.stamp()) > 0;
     }
 
+    /** When this token was generated. */
+    Instant time() {
+        return STAMP.parse(stamp(), Instant::from);
+    }
+
     private String stamp() {
         return text.substring(text.lastIndexOf('-') + 1);
     }

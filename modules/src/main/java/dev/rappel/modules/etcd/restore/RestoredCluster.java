@@ -1,32 +1,27 @@
 package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.snapshot.BackendSummary;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
  * The cluster that is made of a snapshot.
  *
- * @param bytes the size of the snapshot's file
  * @param members in the order of the inventory
  * @param serves whether any of them is in a quorum now
  * @param token that of a run that was cut off, where this one goes on with its work
  */
 record RestoredCluster(
         SnapshotSummary snapshot,
-        long bytes,
         List<MemberToRestore> members,
         boolean serves,
         RestoreToken token) {
-    /**
-     * The jump of revisions in etcd's own example, for a snapshot up to a week old
-     * (op-guide/recovery).
-     */
-    private static final long AHEAD = 1_000_000_000;
 
     RestoredCluster {
         members = List.copyOf(members);
@@ -38,7 +33,6 @@ record RestoredCluster(
      */
     static RestoredCluster of(
             SnapshotSummary snapshot,
-            long bytes,
             List<MemberToRestore> members,
             boolean serves,
             boolean replaces,
@@ -48,7 +42,7 @@ record RestoredCluster(
                 unfinished(members, serves && !replaces)
                         .filter(t -> t.isOf(snapshot.sha256(), all))
                         .orElseGet(() -> RestoreToken.of(snapshot.sha256(), all, now));
-        return new RestoredCluster(snapshot, bytes, members, serves, token);
+        return new RestoredCluster(snapshot, members, serves, token);
     }
 
     /**
@@ -74,7 +68,7 @@ record RestoredCluster(
      */
     RestoredCluster resuming(RestoreToken earlier) {
         return earlier.isOf(snapshot.sha256(), initialCluster())
-                ? new RestoredCluster(snapshot, bytes, members, serves, earlier)
+                ? new RestoredCluster(snapshot, members, serves, earlier)
                 : this;
     }
 
@@ -107,9 +101,29 @@ record RestoredCluster(
         return initialCluster(members);
     }
 
-    /** The jump of the revisions; 0 unless all hosts can do it, as all need the same data. */
+    /**
+     * The revision bump. All hosts need the same data, so it is that of the data that exists
+     * already, and 0 unless all hosts can bump.
+     */
     long bumpRevision() {
-        return members.stream().allMatch(MemberToRestore::canBumpRevision) ? AHEAD : 0;
+        return members.stream()
+                .flatMap(member -> member.bumpOf(token).stream())
+                .findFirst()
+                .orElseGet(() ->
+                        members.stream().allMatch(MemberToRestore::canBumpRevision)
+                                ? RevisionBump.of(snapshot, currentRevision(), token.time())
+                                : 0);
+    }
+
+    /**
+     * The highest revision in the members' databases. One that was never written to tells nothing.
+     */
+    OptionalLong currentRevision() {
+        return members.stream()
+                .flatMap(member -> member.data().backend().stream())
+                .mapToLong(BackendSummary::revision)
+                .filter(revision -> revision > 1)
+                .max();
     }
 
     /** Whether it is there already, and runs. */
@@ -131,7 +145,7 @@ record RestoredCluster(
 
     List<ClusterProblem> problems() {
         List<ClusterProblem> found = new ArrayList<>();
-        members.forEach(member -> member.hindrance(snapshot, bytes).ifPresent(found::add));
+        members.forEach(member -> member.hindrance(snapshot).ifPresent(found::add));
         for (MemberToRestore member : members) {
             if (members.size() > 1 && member.leavesOthers()) {
                 found.add(

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.rpc;
 
 import io.etcd.jetcd.api.AlarmMember;
+import java.io.IOException;
 
 /**
  * An alarm of a member.
@@ -17,6 +18,11 @@ public record MemberAlarm(long member, String kind) {
     static MemberAlarm of(AlarmMember told) {
         return new MemberAlarm(
                 told.getMemberID(), told.getAlarmValue() == 2 ? CORRUPT : told.getAlarm().name());
+    }
+
+    /** Parses a key of the database's {@code alarm} bucket. */
+    public static MemberAlarm parse(byte[] stored) throws IOException {
+        return of(AlarmMember.parseFrom(stored));
     }
 
     /** The member's id and the alarm, to be compared with later ones. */

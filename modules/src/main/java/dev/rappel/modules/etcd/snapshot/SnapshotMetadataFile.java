@@ -73,6 +73,16 @@ record SnapshotMetadataFile(Path snapshot) {
         return read().path("server_version").asText();
     }
 
+    /** The SHA-256 of the database that it describes; empty likewise. */
+    String sha256() {
+        return read().path("sha256").asText();
+    }
+
+    /** The id of the cluster that it was taken from; empty likewise. */
+    Optional<String> cluster() {
+        return Optional.of(read().path("cluster").asText()).filter(id -> !id.isEmpty());
+    }
+
     /** The time at which it was taken; empty likewise. */
     Optional<Instant> time() {
         try {

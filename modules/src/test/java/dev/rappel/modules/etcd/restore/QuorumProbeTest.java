@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.RpcReason;
+import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -186,7 +188,7 @@ final class QuorumProbeTest {
         RestoreArguments args =
                 new RestoreArguments(
                         "s.db", "", "", 0, false, false, Duration.ofSeconds(9), access);
-        return new RestoreModule(TestMember.discovery())
+        return new RestoreModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")))
                 .guard(
                         new LocalHost(),
                         ModuleCall.of(args),

@@ -63,7 +63,7 @@ final class RestoredClusterTest {
     }
 
     private RestoredCluster resumed(MemberToRestore... members) {
-        return RestoredCluster.of(SNAPSHOT, 4128, List.of(members), true, true, NOW.plusSeconds(60))
+        return RestoredCluster.of(SNAPSHOT, List.of(members), true, true, NOW.plusSeconds(60))
                 .resuming(new RestoreToken(first));
     }
 
@@ -112,7 +112,7 @@ final class RestoredClusterTest {
         for (int minor = 5; minor <= 7; minor++) {
             SnapshotSummary plain =
                     snapshot(Optional.empty(), Optional.of(new MinorVersion(3, minor)));
-            assertThat(a.hindrance(plain, 4128).isPresent()).isEqualTo(minor == 7);
+            assertThat(a.hindrance(plain).isPresent()).isEqualTo(minor == 7);
         }
     }
 
@@ -152,25 +152,24 @@ final class RestoredClusterTest {
 
     private static SnapshotSummary snapshot(
             Optional<MinorVersion> member, Optional<MinorVersion> storage) {
-        return new SnapshotSummary("ab", 7, NOW, member, storage);
+        return RestoreFixtures.snapshot(member, storage, Optional.empty());
     }
 
     /** One whose etcd has run with the restored data. */
     private MemberToRestore started(MemberToRestore member) {
         Map<String, String> state = new HashMap<>(member.restored(first).state());
         state.put("started", "yes");
-        return new MemberToRestore(member.host(), member.member(), state);
+        return new MemberToRestore(member.host(), member.member(), state, member.data());
     }
 
     private static String later(boolean serves, MemberToRestore... members) {
-        return RestoredCluster.of(
-                        SNAPSHOT, 4128, List.of(members), serves, false, NOW.plusSeconds(60))
+        return RestoredCluster.of(SNAPSHOT, List.of(members), serves, false, NOW.plusSeconds(60))
                 .token()
                 .text();
     }
 
     private static RestoredCluster cluster(boolean serves, MemberToRestore... members) {
-        return RestoredCluster.of(SNAPSHOT, 4128, List.of(members), serves, false, NOW);
+        return RestoredCluster.of(SNAPSHOT, List.of(members), serves, false, NOW);
     }
 
     private static MemberToRestore member(String name, Map<String, String> more) {
@@ -195,6 +194,6 @@ final class RestoredClusterTest {
                                         .formatted(name, flag, url)),
                         "program etcd 00 3.6.14 - /usr/bin/etcd",
                         "program etcdutl 00 3.6.14 - /usr/bin/etcdutl");
-        return new MemberToRestore(name, member, state);
+        return new MemberToRestore(name, member, state, StoredData.NONE);
     }
 }

@@ -4,14 +4,22 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,7 +87,7 @@ final class SnapshotFileTest {
         bytes.putLong(5 * PAGE + 24, 6).putLong(5 * PAGE + 40, 7);
         leaf(bytes, 6, revision(2), new byte[9], revision(300), new byte[0]);
         leaf(bytes, 7, revision(301), new byte[1], revision(70_000), new byte[20]);
-        assertThat(SnapshotFile.verified(write(signed(bytes.array()))).revision())
+        assertThat(SnapshotFile.verified(write(signed(bytes.array()))).backend().revision())
                 .isEqualTo(70_000);
     }
 
@@ -91,7 +99,8 @@ final class SnapshotFileTest {
         inner.get(0, bucket, 16, 200);
         ByteBuffer bytes = ByteBuffer.wrap(database(4, 4)).order(ByteOrder.LITTLE_ENDIAN);
         leaf(bytes, 3, new byte[] {'a'}, new byte[16], "key".getBytes(US_ASCII), bucket);
-        assertThat(SnapshotFile.verified(write(signed(bytes.array()))).revision()).isEqualTo(5);
+        assertThat(SnapshotFile.verified(write(signed(bytes.array()))).backend().revision())
+                .isEqualTo(5);
     }
 
     @Test
@@ -107,17 +116,112 @@ final class SnapshotFileTest {
         byte[] bucket = new byte[16 + 200];
         inner.get(0, bucket, 16, 200);
         ByteBuffer bytes = ByteBuffer.wrap(database(4, 4)).order(ByteOrder.LITTLE_ENDIAN);
-        leaf(bytes, 3, "meta".getBytes(US_ASCII), bucket, "key".getBytes(US_ASCII), root(3));
-        assertThat(SnapshotFile.verified(write(signed(bytes.array()))).storageVersion())
+        leaf(bytes, 3, "meta".getBytes(US_ASCII), bucket, ascii("other"), root(3));
+        assertThat(SnapshotFile.verified(write(signed(bytes.array()))).backend().storage())
                 .contains(new MinorVersion(3, 6));
     }
 
     @Test
     void a_file_without_a_tree_does_not_open() throws Exception {
         SnapshotFile file = SnapshotFile.verified(write(signed(database(4, 4))));
-        assertThatThrownBy(file::revision)
+        assertThatThrownBy(file::backend)
                 .isInstanceOfSatisfying(
                         Failure.class, f -> assertThat(f.why()).contains("does not open"));
+    }
+
+    @Test
+    void a_compaction_counts_and_members_and_alarms_are_listed() throws Exception {
+        ByteBuffer bytes = ByteBuffer.wrap(database(9, 9)).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.putShort(3 * PAGE + 8, (short) 1).putShort(3 * PAGE + 10, (short) 2);
+        bytes.putLong(3 * PAGE + 24, 4).putLong(3 * PAGE + 40, 5);
+        leaf(bytes, 4, ascii("alarm"), root(6), ascii("members"), root(7));
+        leaf(bytes, 5, ascii("meta"), root(8), ascii("other"), root(8));
+        leaf(
+                bytes,
+                6,
+                new byte[] {8, 5, 16, 1},
+                new byte[0],
+                new byte[] {8, 6, 16, 2},
+                new byte[0]);
+        leaf(
+                bytes,
+                7,
+                ascii("1"),
+                ascii("{\"id\":18446744073709551615,\"peerURLs\":[\"http://a:1\"],\"name\":\"a\"}"),
+                ascii("2"),
+                ascii("{\"id\":2,\"isLearner\":true}"));
+        leaf(
+                bytes,
+                8,
+                ascii("finishedCompactRev"),
+                revision(40),
+                ascii("scheduledCompactRev"),
+                revision(90));
+
+        BackendSummary backend = SnapshotFile.verified(write(signed(bytes.array()))).backend();
+
+        assertThat(backend.lastKeyRevision()).isOne();
+        assertThat(backend.revision()).isEqualTo(90);
+        assertThat(backend.alarms())
+                .containsExactly(new MemberAlarm(5, "NOSPACE"), new MemberAlarm(6, "CORRUPT"));
+        assertThat(backend.members())
+                .containsExactly(
+                        new ListedMember(-1, "a", List.of("http://a:1"), List.of(), false),
+                        new ListedMember(2, "", List.of(), List.of(), true));
+    }
+
+    @Test
+    void a_members_database_is_read_unless_it_is_truncated_or_damaged() throws Exception {
+        assertThat(open(write(withKeys())).hasHash()).isFalse();
+
+        assertThatThrownBy(() -> open(write(Arrays.copyOf(withKeys(), 5 * PAGE))))
+                .hasMessageContaining("should have 6 pages");
+        byte[] damaged = withKeys();
+        Arrays.fill(damaged, 4 * PAGE, 5 * PAGE, (byte) 0);
+        assertThatThrownBy(() -> open(write(damaged))).hasMessageContaining("page 4");
+    }
+
+    @Test
+    void a_gzip_file_is_read_with_the_metadata_of_the_uncompressed_one() throws Exception {
+        Path packed = folder.resolve("snapshot.db.gz");
+        try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            out.write(signed(withKeys()));
+        }
+        Files.writeString(
+                folder.resolve("snapshot.db.json"),
+                "{\"cluster\":\"c1\",\"sha256\":\"%s\"}".formatted(Sha256.of(withKeys())));
+
+        SnapshotSummary snapshot = open(packed);
+
+        assertThat(snapshot.cluster()).contains("c1");
+        assertThat(snapshot.revision()).isEqualTo(5);
+        assertThat(snapshot.content().file()).hasBinaryContent(signed(withKeys()));
+        assertThat(Files.getPosixFilePermissions(snapshot.content().file()))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void other_compression_is_named() {
+        assertThatThrownBy(() -> open(write(HexFormat.of().parseHex("28b52ffd00"))))
+                .isInstanceOfSatisfying(
+                        Failure.class, f -> assertThat(f.help()).contains("zstd -d"));
+    }
+
+    private SnapshotSummary open(Path file) throws Exception {
+        return new SnapshotReader(folder.resolve("copies"))
+                .open(new FileContent.Local(file, Sha256.of(file), Files.size(file)));
+    }
+
+    private static byte[] withKeys() {
+        ByteBuffer bytes = ByteBuffer.wrap(database(6, 6)).order(ByteOrder.LITTLE_ENDIAN);
+        leaf(bytes, 3, ascii("a"), root(4), ascii("key"), root(5));
+        leaf(bytes, 4, ascii("x"), new byte[1], ascii("y"), new byte[1]);
+        leaf(bytes, 5, revision(4), new byte[3], revision(5), new byte[3]);
+        return bytes.array();
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(US_ASCII);
     }
 
     private static byte[] revision(long main) {
@@ -171,7 +275,7 @@ final class SnapshotFileTest {
             bytes.putLong(at + 32, 3);
             bytes.putLong(at + 56, extent);
             bytes.putLong(at + 64, 7 + i);
-            bytes.putLong(at + 72, SnapshotFile.fnv1a(bytes.array(), at + 16, at + 72));
+            bytes.putLong(at + 72, BoltTree.fnv1a(bytes.array(), at + 16, at + 72));
         }
         return bytes.array();
     }

@@ -1,0 +1,53 @@
+package dev.rappel.modules.etcd.cluster;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdClientTls;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Connects from a host to other members with the certificates of its own, which may be stopped. */
+public final class PeerConnector {
+    private static final List<String> TLS_OPTIONS =
+            List.of(
+                    "trusted-ca-file",
+                    "cert-file",
+                    "key-file",
+                    "client-cert-file",
+                    "client-key-file");
+
+    private PeerConnector() {}
+
+    /**
+     * @param configured the options in the configuration of the host's member, by name
+     */
+    public static EtcdClient open(
+            HostAccess via,
+            MemberAccess access,
+            Function<String, Optional<String>> configured,
+            Endpoint.Url url)
+            throws Failure, InterruptedException {
+        Optional<EtcdClientTls> tls = Optional.empty();
+        if (url.tls()) {
+            Map<String, String> options = new HashMap<>();
+            TLS_OPTIONS.forEach(
+                    name -> configured.apply(name).ifPresent(value -> options.put(name, value)));
+            tls =
+                    Optional.of(
+                            ClientCertificates.of(
+                                            via,
+                                            access,
+                                            new RunningMemberOptions("", options, "/", List.of()))
+                                    .client());
+        }
+        return EtcdClient.open(
+                via,
+                new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty()),
+                access.credentials());
+    }
+}

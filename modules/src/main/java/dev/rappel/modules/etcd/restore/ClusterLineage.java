@@ -1,0 +1,113 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides from the hosts' data whether they and a snapshot belong to one cluster. */
+record ClusterLineage(List<MemberToRestore> members) {
+    /** How a snapshot relates to the hosts. */
+    enum Origin {
+        /** It is from their cluster, or from one that theirs was restored from. */
+        OWN,
+        /** Its recorded cluster is another one. */
+        FOREIGN,
+        /** It records no cluster, or the hosts have no data to compare it with. */
+        UNKNOWN
+    }
+
+    ClusterLineage {
+        members = List.copyOf(members);
+    }
+
+    /** The hosts that have data, by cluster id. Those of a half-finished restore are one entry. */
+    SequencedMap<String, List<String>> clusters() {
+        List<MemberToRestore> left = new ArrayList<>(members);
+        left.removeIf(member -> member.data().cluster().isEmpty());
+        SequencedMap<String, List<String>> clusters = new LinkedHashMap<>();
+        while (!left.isEmpty()) {
+            List<MemberToRestore> group = new ArrayList<>(List.of(left.removeFirst()));
+            for (int i = 0; i < group.size(); i++) {
+                MemberToRestore member = group.get(i);
+                List<MemberToRestore> linked =
+                        left.stream()
+                                .filter(other ->
+                                        other.data().cluster().equals(member.data().cluster())
+                                                || member.awaits(other)
+                                                || other.awaits(member))
+                                .toList();
+                left.removeAll(linked);
+                group.addAll(linked);
+            }
+            clusters.put(
+                    group.getFirst().data().cluster().orElseThrow(),
+                    group.stream().map(MemberToRestore::host).toList());
+        }
+        return clusters;
+    }
+
+    /** The ids of the hosts' clusters and of all that those descend from. */
+    Set<String> ids() {
+        return members.stream()
+                .flatMap(member -> member.data().lineage().stream())
+                .collect(Collectors.toSet());
+    }
+
+    Origin originOf(SnapshotSummary snapshot) {
+        if (snapshot.cluster().isPresent()) {
+            if (ids().contains(snapshot.cluster().get())) {
+                return Origin.OWN;
+            }
+            return clusters().isEmpty() ? Origin.UNKNOWN : Origin.FOREIGN;
+        }
+        // A member id is a hash of the member's URLs and the cluster's token.
+        Set<Long> listed =
+                snapshot.backend().members().stream()
+                        .map(ListedMember::id)
+                        .collect(Collectors.toSet());
+        return members.stream()
+                        .flatMap(member -> member.data().members().stream())
+                        .anyMatch(member -> listed.contains(member.id()))
+                ? Origin.OWN
+                : Origin.UNKNOWN;
+    }
+
+    /**
+     * @param accepted the id of another cluster whose snapshot the operator wants
+     */
+    Optional<ClusterProblem> problem(SnapshotSummary snapshot, Optional<String> accepted) {
+        SequencedMap<String, List<String>> clusters = clusters();
+        if (clusters.size() > 1) {
+            return Optional.of(
+                    new ClusterProblem(
+                            "the hosts",
+                            "they belong to several clusters: "
+                                    + clusters.entrySet().stream()
+                                            .map(cluster ->
+                                                    String.join(", ", cluster.getValue())
+                                                            + " to "
+                                                            + cluster.getKey())
+                                            .collect(Collectors.joining("; ")),
+                            "restore one cluster at a time, and select its hosts with -l; to reuse a host of"
+                                    + " another cluster, stop its etcd and move its data away first"));
+        }
+        if (originOf(snapshot) != Origin.FOREIGN || accepted.equals(snapshot.cluster())) {
+            return Optional.empty();
+        }
+        String origin = snapshot.cluster().orElseThrow();
+        return Optional.of(
+                new ClusterProblem(
+                        "the snapshot",
+                        "it is from cluster %s, but the hosts belong to cluster %s"
+                                .formatted(origin, clusters.firstEntry().getKey()),
+                        "check the file and the inventory; to replace the hosts' data with that of the other cluster: -e etcd_restore_from_cluster="
+                                + origin));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.regex.Matcher;
+
+/**
+ * A possible member of the old cluster that the restore leaves out.
+ *
+ * @param via the host of the restore that names it, and through which it is queried
+ */
+record ExcludedMember(
+        String name, String peerUrl, List<String> clientUrls, Source source, MemberToRestore via) {
+    /** What names it, the most reliable first. */
+    enum Source {
+        DATA,
+        CONFIGURATION,
+        INVENTORY
+    }
+
+    ExcludedMember {
+        clientUrls = List.copyOf(clientUrls);
+    }
+
+    /**
+     * Lists the members that the hosts' data, their configuration or the inventory name, each once.
+     *
+     * @param initialCluster the members of the new cluster, which are not listed
+     * @param inventory the addresses of the hosts that the play leaves out, by name
+     */
+    static List<ExcludedMember> of(
+            List<MemberToRestore> hosts, String initialCluster, Map<String, String> inventory) {
+        Set<String> seen =
+                new HashSet<>(
+                        urlsByName(initialCluster).values().stream()
+                                .flatMap(List::stream)
+                                .toList());
+        hosts.stream()
+                .flatMap(host -> host.data().members().stream())
+                .filter(listed -> isIncluded(listed, hosts, initialCluster))
+                .forEach(listed -> seen.addAll(listed.peerUrls()));
+        List<ExcludedMember> found = new ArrayList<>();
+        for (MemberToRestore host : hosts) {
+            for (ListedMember listed : host.data().members()) {
+                if (addUnseen(seen, listed.peerUrls())) {
+                    String url = listed.peerUrls().getFirst();
+                    found.add(
+                            new ExcludedMember(
+                                    listed.name().isEmpty() ? url : listed.name(),
+                                    url,
+                                    clientUrls(listed.clientUrls(), url, host),
+                                    Source.DATA,
+                                    host));
+                }
+            }
+        }
+        for (MemberToRestore host : hosts) {
+            urlsByName(host.member().option("initial-cluster").orElse(""))
+                    .forEach((name, urls) -> {
+                        if (addUnseen(seen, urls)) {
+                            found.add(
+                                    new ExcludedMember(
+                                            name,
+                                            urls.getFirst(),
+                                            clientUrls(List.of(), urls.getFirst(), host),
+                                            Source.CONFIGURATION,
+                                            host));
+                        }
+                    });
+        }
+        MemberToRestore first = hosts.getFirst();
+        inventory.forEach((name, address) -> {
+            String url = withHost(first.peerUrls(), address);
+            if (!Endpoint.isLocal(address) && addUnseen(seen, List.of(url))) {
+                found.add(
+                        new ExcludedMember(
+                                name,
+                                url,
+                                clientUrls(List.of(), url, first),
+                                Source.INVENTORY,
+                                first));
+            }
+        });
+        return found;
+    }
+
+    /** Whether an old member is one of the new cluster, by its id or by a peer URL. */
+    static boolean isIncluded(
+            ListedMember member, List<MemberToRestore> hosts, String initialCluster) {
+        return hosts.stream()
+                        .anyMatch(host -> host.data().member().equals(Optional.of(member.id())))
+                || urlsByName(initialCluster).values().stream()
+                        .anyMatch(urls -> !Collections.disjoint(urls, member.peerUrls()));
+    }
+
+    /** Adds a member's URLs, and returns whether all were new. */
+    private static boolean addUnseen(Set<String> seen, List<String> urls) {
+        return Collections.disjoint(seen, urls) && seen.addAll(urls);
+    }
+
+    static SequencedMap<String, List<String>> urlsByName(String initialCluster) {
+        SequencedMap<String, List<String>> urls = new LinkedHashMap<>();
+        for (String entry : initialCluster.split(",", -1)) {
+            String[] parts = entry.strip().split("=", 2);
+            if (parts.length == 2) {
+                urls.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
+            }
+        }
+        return urls;
+    }
+
+    /**
+     * The advertised URLs that lead to it; without any, its address with the host's own scheme and
+     * port.
+     */
+    private static List<String> clientUrls(
+            List<String> advertised, String peerUrl, MemberToRestore via) {
+        List<String> usable =
+                advertised.stream()
+                        .filter(url -> !Endpoint.isLocalUrl(url) || Endpoint.isLocalUrl(peerUrl))
+                        .toList();
+        return !usable.isEmpty()
+                ? usable
+                : List.of(
+                        withHost(
+                                via.member()
+                                        .option("advertise-client-urls")
+                                        .orElse("http://localhost:" + Endpoint.PORT),
+                                peerUrl.replaceFirst("^.*//\\[?(.*?)]?:[0-9]+/?$", "$1")));
+    }
+
+    private static String withHost(String urls, String host) {
+        return urls.split(",", -1)[0]
+                .strip()
+                .replaceFirst(
+                        "//.*:",
+                        Matcher.quoteReplacement(
+                                "//" + (host.contains(":") ? "[" + host + "]" : host) + ":"));
+    }
+
+    @Override
+    public String toString() {
+        return name.equals(peerUrl) ? name : name + " (" + peerUrl + ")";
+    }
+}

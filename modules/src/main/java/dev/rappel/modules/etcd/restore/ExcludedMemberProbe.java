@@ -1,0 +1,243 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.PortReason;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.PeerConnector;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a member that the restore leaves out answers, queried through a host of the restore. If it
+ * serves, the restore would leave two clusters that take writes.
+ *
+ * @param status empty if it did not report it
+ * @param listed its cluster's members; empty if it did not list them
+ * @param detail the error, for people
+ */
+record ExcludedMemberProbe(
+        ExcludedMember member,
+        Finding finding,
+        Optional<MemberStatus> status,
+        List<ListedMember> listed,
+        String detail) {
+    enum Finding {
+        /** It has a leader. */
+        SERVES,
+        /** It runs, and reports no leader or leaves a read unanswered. */
+        NO_QUORUM,
+        /** Its host refuses connections to the peer port and the client port. */
+        STOPPED,
+        /** Its host does not answer. */
+        UNREACHABLE,
+        /** It runs, but could not be queried. */
+        UNKNOWN
+    }
+
+    private enum Port {
+        OPEN,
+        REFUSED,
+        SILENT
+    }
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final int MAX_PARALLEL = 16;
+
+    ExcludedMemberProbe {
+        listed = List.copyOf(listed);
+    }
+
+    /**
+     * @param hosts those of the restore, among them each member's {@link ExcludedMember#via}
+     * @param included whether a member that answers is part of the restore after all
+     * @param timeout how long a read may take
+     */
+    static List<ExcludedMemberProbe> all(
+            List<ExcludedMember> members,
+            List<HostAccess> hosts,
+            MemberAccessByHost connections,
+            Predicate<ListedMember> included,
+            Duration timeout)
+            throws Failure, InterruptedException {
+        return new Parallel(MAX_PARALLEL)
+                        .map(
+                                members,
+                                member -> {
+                                    HostAccess via =
+                                            hosts.stream()
+                                                    .filter(host ->
+                                                            host.name().equals(member.via().host()))
+                                                    .findFirst()
+                                                    .orElseThrow();
+                                    return of(member, via, connections.of(via), timeout);
+                                })
+                        .stream()
+                        // A second name of a host, or a load balancer, may lead to a member of the
+                        // restore.
+                        .filter(probe -> probe.responder().filter(included).isEmpty())
+                        .toList();
+    }
+
+    private static ExcludedMemberProbe of(
+            ExcludedMember member, HostAccess via, MemberAccess access, Duration timeout)
+            throws Failure, InterruptedException {
+        List<String> urls =
+                Stream.concat(Stream.of(member.peerUrl()), member.clientUrls().stream()).toList();
+        List<Port> ports = Parallel.all(urls, url -> port(via, url));
+        ExcludedMemberProbe probe =
+                switch (ports.getFirst()) {
+                    case OPEN ->
+                            silent(
+                                    member,
+                                    Finding.UNKNOWN,
+                                    "its peer port is open, but not "
+                                            + String.join(" or ", member.clientUrls()));
+                    case REFUSED -> silent(member, Finding.STOPPED, "");
+                    case SILENT -> silent(member, Finding.UNREACHABLE, "");
+                };
+        for (int i = 1; i < urls.size(); i++) {
+            if (ports.get(i) == Port.OPEN) {
+                ExcludedMemberProbe answer = query(member, via, access, urls.get(i), timeout);
+                // An advertised client URL may be that of a load balancer, which is open without
+                // any member.
+                if (answer.finding == Finding.SERVES
+                        || (ports.getFirst() == Port.OPEN && answer.finding != Finding.UNKNOWN)) {
+                    return answer;
+                } else if (ports.getFirst() == Port.OPEN) {
+                    probe = answer;
+                }
+            }
+        }
+        return probe;
+    }
+
+    private static ExcludedMemberProbe silent(
+            ExcludedMember member, Finding finding, String detail) {
+        return new ExcludedMemberProbe(member, finding, Optional.empty(), List.of(), detail);
+    }
+
+    private static Port port(HostAccess via, String url) throws Failure, InterruptedException {
+        try {
+            Endpoint.Url address = Endpoint.Url.parse(url);
+            via.connect(address.host(), address.port(), CONNECT_TIMEOUT).close();
+            return Port.OPEN;
+        } catch (IOException closing) {
+            return Port.OPEN;
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return failure.is(PortReason.CONNECTION_REFUSED) ? Port.REFUSED : Port.SILENT;
+        }
+    }
+
+    private static ExcludedMemberProbe query(
+            ExcludedMember member,
+            HostAccess via,
+            MemberAccess access,
+            String url,
+            Duration timeout)
+            throws InterruptedException {
+        try (EtcdClient rpc =
+                PeerConnector.open(
+                        via, access, member.via().member()::option, Endpoint.Url.parse(url))) {
+            Finding finding = Finding.SERVES;
+            String detail = "";
+            try {
+                var _ = rpc.read(timeout);
+            } catch (Failure failure) {
+                finding = classify(failure);
+                detail = failure.getMessage();
+            }
+            if (finding == Finding.NO_QUORUM) {
+                return silent(member, finding, detail);
+            }
+            Optional<MemberStatus> status = Optional.empty();
+            try {
+                status = Optional.of(rpc.status());
+                if (status.get().learner()) {
+                    finding = status.get().leader() == 0 ? Finding.NO_QUORUM : Finding.SERVES;
+                }
+                return new ExcludedMemberProbe(member, finding, status, rpc.members(), detail);
+            } catch (Failure failure) {
+                return new ExcludedMemberProbe(member, finding, status, List.of(), detail);
+            }
+        } catch (Failure failure) {
+            return silent(member, classify(failure), failure.getMessage());
+        }
+    }
+
+    private Optional<ListedMember> responder() {
+        return status.flatMap(own -> listed.stream().filter(m -> m.id() == own.id()).findFirst());
+    }
+
+    private static Finding classify(Failure failure) {
+        return switch (QuorumProbe.classify(failure)) {
+            case SERVES -> Finding.SERVES;
+            case LOST -> Finding.NO_QUORUM;
+            case LEARNER, UNKNOWN -> Finding.UNKNOWN;
+        };
+    }
+
+    /**
+     * Whether it belongs to the cluster that is restored, or to one that was split from it. An
+     * inventory may have several clusters, and an old member's address may have been reassigned.
+     */
+    boolean isRelatedTo(List<MemberToRestore> hosts) {
+        Optional<String> cluster = status.map(own -> MemberStatus.hex(own.cluster()));
+        if (cluster.filter(new ClusterLineage(hosts).ids()::contains).isPresent()
+                || listed.stream()
+                        .flatMap(m -> m.peerUrls().stream())
+                        .anyMatch(url ->
+                                !Endpoint.isLocalUrl(url)
+                                        && hosts.stream().anyMatch(host -> host.hasPeerUrl(url)))) {
+            return true;
+        }
+        boolean reassigned =
+                !listed.isEmpty() && listed.stream().noneMatch(m -> m.name().equals(member.name()));
+        return switch (member.source()) {
+            case DATA -> !reassigned;
+            // initial-cluster is not updated when members leave; readable data knows better.
+            case CONFIGURATION ->
+                    cluster.isEmpty() || (!reassigned && member.via().data().members().isEmpty());
+            case INVENTORY ->
+                    cluster.isEmpty()
+                            && hosts.stream().allMatch(host -> host.data().members().isEmpty());
+        };
+    }
+
+    /** Why it blocks a restore on these hosts, whatever {@code etcd_restore_while_serving} says. */
+    Optional<ClusterProblem> problem(List<MemberToRestore> hosts) {
+        if (!isRelatedTo(hosts)) {
+            return Optional.empty();
+        }
+        return switch (finding) {
+            case SERVES ->
+                    Optional.of(
+                            new ClusterProblem(
+                                    member.toString(),
+                                    "the cluster serves there, and a restore without these members would leave two clusters that take writes",
+                                    "to repair one member of a cluster that serves, use etcd-replace-member.yml; to restore the cluster, include the hosts of all its running members"));
+            case UNKNOWN ->
+                    Optional.of(
+                            new ClusterProblem(
+                                    member.toString(),
+                                    "the cluster may still serve: this member runs, is not part of the restore, and cannot be queried: "
+                                            + detail,
+                                    "include its host in the restore, or stop etcd there"));
+            case NO_QUORUM, STOPPED, UNREACHABLE -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,150 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The lines in which a plan shows what a restore is about to do. */
+final class RestoreNotices {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
+
+    private final RestoredCluster cluster;
+    private final SnapshotSummary snapshot;
+    private final List<Act> notices = new ArrayList<>();
+
+    private RestoreNotices(RestoredCluster cluster) {
+        this.cluster = cluster;
+        this.snapshot = cluster.snapshot();
+    }
+
+    static List<Act> of(RestoredCluster cluster, List<ExcludedMemberProbe> excluded) {
+        RestoreNotices text = new RestoreNotices(cluster);
+        text.outage();
+        text.origin();
+        text.contents();
+        text.revisions();
+        text.excluded(excluded);
+        return List.copyOf(text.notices);
+    }
+
+    private void add(String subject, String description) {
+        notices.add(Act.quiet(Act.Kind.CHECK, subject, description));
+    }
+
+    private void outage() {
+        add(
+                "outage",
+                "the members on these hosts are stopped, and the cluster serves nobody until they run with the restored data");
+        add(
+                "data loss",
+                "every write since %s is lost: the snapshot ends there, at revision %d"
+                        .formatted(TIME.format(snapshot.time()), snapshot.revision()));
+        add("new cluster", join(cluster.members().stream().map(MemberToRestore::host)));
+        add("restore tool", join(cluster.members().stream().map(MemberToRestore::tool).distinct()));
+    }
+
+    private void origin() {
+        String id = snapshot.cluster().map(known -> "cluster " + known).orElse("a cluster");
+        List<ListedMember> members = snapshot.backend().members();
+        String from =
+                "the snapshot is from "
+                        + id
+                        + (members.isEmpty()
+                                ? ""
+                                : " with the members "
+                                        + join(
+                                                members.stream()
+                                                        .map(member ->
+                                                                member.name()
+                                                                        + "="
+                                                                        + String.join(
+                                                                                ",",
+                                                                                member.peerUrls()))
+                                                        .sorted()));
+        add(
+                "origin",
+                switch (new ClusterLineage(cluster.members()).originOf(snapshot)) {
+                    case OWN -> from + ": the hosts' cluster, or one that it was restored from";
+                    case FOREIGN -> "warning: " + from + ", not from the hosts' cluster";
+                    case UNKNOWN ->
+                            "warning: "
+                                    + from
+                                    + "; it is unknown whether that was the hosts' cluster";
+                });
+    }
+
+    private void contents() {
+        if (!snapshot.hasHash()) {
+            add(
+                    "db file",
+                    "warning: this is a copy of member/snap/db. It has no hash, so damaged values go unnoticed,"
+                            + " and it lacks writes that were only in the write-ahead log");
+        }
+        List<MemberAlarm> alarms = snapshot.backend().alarms();
+        add(
+                "alarms",
+                alarms.isEmpty()
+                        ? "none in the snapshot"
+                        : "warning: the snapshot has the alarm %s, which is restored with it: the cluster rejects writes and fails the final health check until the cause is fixed and `etcdctl alarm disarm` is run"
+                                .formatted(
+                                        join(alarms.stream().map(MemberAlarm::kind).distinct())));
+    }
+
+    private void revisions() {
+        long bump = cluster.bumpRevision();
+        if (bump == 0) {
+            add(
+                    "caches",
+                    "this etcd is too old to raise the revision, so it goes backwards: restart clients that keep a cache,"
+                            + " such as kube-apiserver and controllers, afterwards");
+        } else if (cluster.currentRevision().isEmpty()) {
+            add(
+                    "revisions",
+                    "no member's data shows the last revision, so they continue at the Unix time in microseconds; watchers start over");
+        } else {
+            add(
+                    "revisions",
+                    "continue at %d; watchers start over"
+                            .formatted(snapshot.backend().lastKeyRevision() + bump));
+        }
+    }
+
+    private void excluded(List<ExcludedMemberProbe> probes) {
+        for (ExcludedMemberProbe.Finding finding : ExcludedMemberProbe.Finding.values()) {
+            String members =
+                    join(
+                            probes.stream()
+                                    .filter(probe -> probe.finding() == finding)
+                                    .map(probe -> probe.member().toString()));
+            if (!members.isEmpty()) {
+                add(
+                        "left out",
+                        members
+                                + ": "
+                                + switch (finding) {
+                                    case SERVES -> "serving, and nothing links it to this cluster";
+                                    case NO_QUORUM ->
+                                            "running without a quorum; stop and disable etcd there, or the old cluster may come back";
+                                    case STOPPED ->
+                                            "etcd is not running; disable it there, or the old cluster may come back";
+                                    case UNREACHABLE ->
+                                            "warning: could not be reached; make sure that etcd is down there and stays down, or two clusters will take writes";
+                                    case UNKNOWN ->
+                                            "warning: running, and could not be queried; make sure that this is another cluster";
+                                });
+            }
+        }
+    }
+
+    private static String join(Stream<String> texts) {
+        return texts.collect(Collectors.joining(", "));
+    }
+}

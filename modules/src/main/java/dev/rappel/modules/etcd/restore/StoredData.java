@@ -1,0 +1,177 @@
+package dev.rappel.modules.etcd.restore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.snapshot.BackendSummary;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What a member's data directory says about its cluster, whether or not etcd runs.
+ *
+ * @param cluster the id in its write-ahead log; empty without one
+ * @param member its own id, likewise
+ * @param ancestors the ids of the clusters that restores replaced here, or took their snapshot from
+ * @param backend empty if the database is missing or damaged
+ */
+record StoredData(
+        Optional<String> cluster,
+        Optional<Long> member,
+        Set<String> ancestors,
+        Optional<BackendSummary> backend) {
+    static final StoredData NONE =
+            new StoredData(Optional.empty(), Optional.empty(), Set.of(), Optional.empty());
+
+    /** A running member may reuse a page between two of our reads. */
+    private static final int MAX_ATTEMPTS = 3;
+
+    private static final int BLOCK = 512;
+    private static final int WAL_METADATA = 1;
+    private static final int NODE_ID = 1;
+    private static final int CLUSTER_ID = 2;
+
+    StoredData {
+        ancestors = Set.copyOf(ancestors);
+    }
+
+    /**
+     * @param state the output of {@code look.sh}
+     */
+    static StoredData read(HostAccess host, String dataDir, Map<String, String> state)
+            throws Failure, InterruptedException {
+        Set<String> ancestors = new HashSet<>(words(state, "ancestors"));
+        words(state, "old_wals").forEach(head -> clusterId(head).ifPresent(ancestors::add));
+        long length = Long.parseLong(state.getOrDefault("db_size", "0"));
+        return new StoredData(
+                clusterId(state.getOrDefault("wal", "")),
+                walMetadata(state.getOrDefault("wal", ""), NODE_ID),
+                ancestors,
+                length == 0
+                        ? Optional.empty()
+                        : backend(host, dataDir + "/member/snap/db", length));
+    }
+
+    private static List<String> words(Map<String, String> state, String name) {
+        return Stream.of(state.getOrDefault(name, "").split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /** Its cluster and all that this descends from. */
+    Set<String> lineage() {
+        Set<String> lineage = new TreeSet<>(ancestors);
+        cluster.ifPresent(lineage::add);
+        return lineage;
+    }
+
+    List<ListedMember> members() {
+        return backend.map(BackendSummary::members).orElse(List.of());
+    }
+
+    private static Optional<String> clusterId(String head) {
+        return walMetadata(head, CLUSTER_ID).map(MemberStatus::hex);
+    }
+
+    /**
+     * Each WAL segment begins with a CRC record and a metadata record. A frame is a little-endian
+     * length, whose top byte holds the padding, and a {@code walpb.Record} (server/storage/wal).
+     *
+     * @param head the first bytes of a segment, in Base64
+     */
+    private static Optional<Long> walMetadata(String head, int field) {
+        ByteBuffer frames =
+                ByteBuffer.wrap(Base64.getDecoder().decode(head)).order(ByteOrder.LITTLE_ENDIAN);
+        try {
+            for (int frame = 0; frame < 2; frame++) {
+                long header = frames.getLong();
+                int length = (int) header;
+                UnknownFieldSet record =
+                        UnknownFieldSet.parseFrom(
+                                ByteString.copyFrom(frames.slice(frames.position(), length)));
+                if (record.getField(1).getVarintList().contains((long) WAL_METADATA)) {
+                    ByteString metadata =
+                            ByteString.copyFrom(record.getField(3).getLengthDelimitedList());
+                    return UnknownFieldSet.parseFrom(metadata)
+                            .getField(field)
+                            .getVarintList()
+                            .stream()
+                            .findFirst();
+                }
+                frames.position(frames.position() + length + (int) (header >>> 56 & 7));
+            }
+            return Optional.empty();
+        } catch (IOException
+                | BufferUnderflowException
+                | IndexOutOfBoundsException
+                | IllegalArgumentException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<BackendSummary> backend(HostAccess host, String path, long length)
+            throws Failure, InterruptedException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Map<List<Long>, byte[]> cache = new HashMap<>();
+            try {
+                return Optional.of(
+                        BackendSummary.read(
+                                (offset, count) -> {
+                                    List<Long> range = List.of(offset, (long) count);
+                                    byte[] bytes = cache.get(range);
+                                    if (bytes == null) {
+                                        bytes = readRange(host, path, offset, count);
+                                        cache.put(range, bytes);
+                                    }
+                                    return bytes;
+                                },
+                                length));
+            } catch (IOException e) {
+                if (e.getCause() instanceof Failure failure) {
+                    throw failure;
+                } else if (e.getCause() instanceof InterruptedException interrupted) {
+                    throw interrupted;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static byte[] readRange(HostAccess host, String path, long offset, int count)
+            throws IOException {
+        try {
+            ScriptResult reply =
+                    host.run(
+                            ScriptFactory.reading(
+                                    ScriptFactory.text(StoredData.class, "blocks.sh"),
+                                    path,
+                                    Long.toString(offset / BLOCK),
+                                    Integer.toString(Math.ceilDiv(count, BLOCK))));
+            byte[] bytes = Base64.getMimeDecoder().decode(reply.out());
+            if (bytes.length < count) {
+                throw new EOFException(path);
+            }
+            return Arrays.copyOf(bytes, count);
+        } catch (Failure | InterruptedException e) {
+            throw new IOException(e);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.rappel.modules.etcd.snapshot;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an etcd database says about its cluster (server/storage/schema in etcd's source).
+ *
+ * @param lastKeyRevision the revision of the newest key, to which {@code --bump-revision} adds
+ * @param revision the revision at which a member starts with this database; higher than that of the
+ *     newest key once a compaction has removed the latest deletions
+ * @param storage the version of the data's format; empty before 3.6
+ */
+public record BackendSummary(
+        long lastKeyRevision,
+        long revision,
+        Optional<MinorVersion> storage,
+        List<ListedMember> members,
+        List<MemberAlarm> alarms) {
+    /** Random access to a database file. */
+    @FunctionalInterface
+    public interface Source {
+        /** Returns exactly {@code length} bytes. */
+        byte[] read(long offset, int length) throws IOException;
+    }
+
+    public BackendSummary {
+        members = List.copyOf(members);
+        alarms = List.copyOf(alarms);
+    }
+
+    /** Reads a few pages of a database of this length, however large it is. */
+    public static BackendSummary read(Source source, long length) throws IOException {
+        try {
+            BoltTree tree = BoltTree.open(source, length);
+            long lastKey = revision(tree.lastKey("key"));
+            long compacted =
+                    Math.max(
+                            revision(tree.value("meta", "scheduledCompactRev")),
+                            revision(tree.value("meta", "finishedCompactRev")));
+            List<ListedMember> members = new ArrayList<>();
+            tree.forEach("members", (_, json) -> members.add(member(json)));
+            List<MemberAlarm> alarms = new ArrayList<>();
+            tree.forEach("alarm", (key, _) -> alarms.add(MemberAlarm.parse(key)));
+            return new BackendSummary(
+                    lastKey,
+                    Math.max(lastKey, compacted),
+                    tree.value("meta", "storageVersion")
+                            .flatMap(text ->
+                                    MinorVersion.parse(
+                                            new String(text, StandardCharsets.US_ASCII))),
+                    members,
+                    alarms);
+        } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
+            throw new IOException("a page is damaged", e);
+        }
+    }
+
+    /**
+     * A stored revision begins with its main part, big-endian (server/storage/mvcc/revision.go).
+     */
+    private static long revision(Optional<byte[]> stored) {
+        return stored.map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(1L);
+    }
+
+    private static ListedMember member(ByteBuffer stored) throws IOException {
+        JsonNode json =
+                new ObjectMapper().readTree(StandardCharsets.UTF_8.decode(stored).toString());
+        return new ListedMember(
+                json.path("id").bigIntegerValue().longValue(),
+                json.path("name").asText(),
+                texts(json.path("peerURLs")),
+                texts(json.path("clientURLs")),
+                json.path("isLearner").asBoolean());
+    }
+
+    private static List<String> texts(JsonNode array) {
+        List<String> texts = new ArrayList<>();
+        array.forEach(item -> texts.add(item.asText()));
+        return texts;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.rappel.modules.etcd.restore;
+
+import static dev.rappel.modules.etcd.restore.RestoreFixtures.data;
+import static dev.rappel.modules.etcd.restore.RestoreFixtures.host;
+import static dev.rappel.modules.etcd.restore.RestoreFixtures.listed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class ExcludedMemberTest {
+    private final List<MemberToRestore> hosts =
+            List.of(
+                    host(
+                            "a",
+                            data("c1", Set.of(), 9, "a", "b"),
+                            Map.of(),
+                            "--initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380 --advertise-client-urls https://a:4001"));
+    private final List<ExcludedMember> excluded =
+            ExcludedMember.of(hosts, "a=http://a:2380", Map.of("host-b", "b", "d", "fd00::4"));
+
+    @Test
+    void data_configuration_and_inventory_name_each_member_once() {
+        assertThat(excluded)
+                .map(member -> member.source() + " " + member + " " + member.clientUrls())
+                .containsExactly(
+                        "DATA b (http://b:2380) [http://b:2379]",
+                        "CONFIGURATION c (http://c:2380) [https://c:4001]",
+                        "INVENTORY d (http://[fd00::4]:2380) [https://[fd00::4]:4001]");
+    }
+
+    @Test
+    void a_member_of_the_same_cluster_that_serves_blocks_whatever_names_it() {
+        assertThat(excluded)
+                .allMatch(member -> serving(member, 0xc1, "z").problem(hosts).isPresent());
+    }
+
+    @Test
+    void another_cluster_blocks_only_if_it_has_one_of_our_members() {
+        assertThat(excluded)
+                .allMatch(member -> serving(member, 0xc2, "z").problem(hosts).isEmpty());
+        assertThat(excluded)
+                .allMatch(member -> serving(member, 0xc2, "a").problem(hosts).isPresent());
+        assertThat(serving(excluded.getFirst(), 0xc2, "b").problem(hosts)).isPresent();
+    }
+
+    @Test
+    void one_that_runs_but_cannot_be_queried_blocks_and_one_that_is_down_does_not() {
+        assertThat(Finding.values())
+                .filteredOn(finding ->
+                        new ExcludedMemberProbe(
+                                        excluded.getFirst(),
+                                        finding,
+                                        Optional.empty(),
+                                        List.of(),
+                                        "")
+                                .problem(hosts)
+                                .isPresent())
+                .containsExactly(Finding.SERVES, Finding.UNKNOWN);
+    }
+
+    private static ExcludedMemberProbe serving(ExcludedMember member, long cluster, String lists) {
+        MemberStatus status =
+                new MemberStatus(
+                        1,
+                        cluster,
+                        "3.6.14",
+                        1,
+                        2,
+                        9,
+                        9,
+                        9,
+                        0,
+                        0,
+                        false,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty());
+        return new ExcludedMemberProbe(
+                member, Finding.SERVES, Optional.of(status), List.of(listed(lists)), "");
+    }
+}
