@@ -7,7 +7,7 @@
 # newest is taken. The plan shows all steps, and the tasks of the first one.
 #
 # After it was stopped, run the playbook again: it goes on where it was. The way back is the same playbook with the version
-# of before.
+# of before: it gives up a downgrade that is under way, and the members return to the binaries that they ran.
 #
 # How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
 # explained in an example inventory: rappel playbooks --copy etcd-tls.yml
@@ -23,7 +23,20 @@
       run_once: true
       register: first
 
+    # A play orders its hosts by these facts even if all its tasks are skipped.
+    - name: Find the leader and the members that are down
+      etcd.member:
+        must_answer: false
+
+- import_playbook: etcd/put-back.yml
+  when: first.rollback
+  vars:
+    etcd_from: "{{first.from}}"
+    etcd_to: "{{first.to}}"
+    etcd_old_archive: "{{first.archive}}"
+
 - import_playbook: etcd/change-version.yml
+  when: "!first.rollback"
   vars:
     etcd_from: "{{first.from}}"
     etcd_to: "{{first.to}}"
@@ -43,7 +56,7 @@
       register: second
 
 - import_playbook: etcd/change-version.yml
-  when: second.from != second.to
+  when: second.from != second.to || (first.rollback && second.needed) # a rollback may restore another patch
   vars:
     etcd_from: "{{second.from}}"
     etcd_to: "{{second.to}}"
