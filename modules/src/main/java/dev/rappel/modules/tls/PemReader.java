@@ -13,6 +13,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -25,6 +27,9 @@ import org.bouncycastle.openssl.PEMParser;
  * @param text the whole file; never shown
  */
 public record PemReader(String name, String text) {
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("(?ms)^-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----");
+
     /** Reads a file. */
     public PemReader(String name, byte[] bytes) {
         this(name, new String(bytes, StandardCharsets.ISO_8859_1));
@@ -43,7 +48,8 @@ public record PemReader(String name, String text) {
                     CertificateFactory.getInstance("X.509")
                             .generateCertificates(
                                     new ByteArrayInputStream(
-                                            text.getBytes(StandardCharsets.ISO_8859_1)))
+                                            certificateBlocks()
+                                                    .getBytes(StandardCharsets.ISO_8859_1)))
                             .stream()
                             .map(X509Certificate.class::cast)
                             .toList();
@@ -54,6 +60,17 @@ public record PemReader(String name, String text) {
         } catch (CertificateException e) {
             throw unusable("it is not a PEM file of certificates").cause(e);
         }
+    }
+
+    /** The text without other blocks, such as a key, which Go skips and Java does not. */
+    private String certificateBlocks() {
+        String blocks =
+                CERTIFICATE
+                        .matcher(text)
+                        .results()
+                        .map(block -> block.group() + "\n")
+                        .collect(Collectors.joining());
+        return blocks.isEmpty() ? text : blocks;
     }
 
     /** The first private key in it. */

@@ -44,6 +44,12 @@ final class CertificateChainCheckTest {
         assertThat(CertificateChainCheck.of(read(leaf), read(middle.plainCertificate()))).isTrue();
     }
 
+    @Test
+    void an_expired_ca_confirms_nothing() throws Exception {
+        assertThat(CertificateChainCheck.of(read(leaf), read(middle.expiredCertificate())))
+                .isFalse();
+    }
+
     private static List<X509Certificate> read(String pem) throws Exception {
         return new PemReader("bundle.pem", pem).certificates();
     }

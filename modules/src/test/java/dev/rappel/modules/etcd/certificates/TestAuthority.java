@@ -46,6 +46,18 @@ final class TestAuthority {
         return by.signed(builder);
     }
 
+    /** A self-signed one that is restricted to an extended key usage. */
+    String certificate(Duration left, KeyPurposeId usage) throws Exception {
+        JcaX509v3CertificateBuilder builder = builder(name, own, left);
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usage));
+        return signed(builder);
+    }
+
+    String expiredCertificate() throws Exception {
+        return certificate(Duration.ofDays(-1), KeyPurposeId.anyExtendedKeyUsage);
+    }
+
     /** One without extensions, as {@code openssl x509 -req -signkey} makes it; ends tomorrow. */
     String plainCertificate() throws Exception {
         Instant now = Instant.now();
