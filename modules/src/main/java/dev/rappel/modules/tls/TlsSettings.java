@@ -57,8 +57,9 @@ public final class TlsSettings {
         }
     }
 
+    /** Only in memory: PKCS#12 would spend ten thousand rounds on encrypting each key. */
     private static KeyStore empty() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, NO_PASSWORD);
         return store;
     }

@@ -17,6 +17,8 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.CrashLoopWatch;
+import dev.rappel.modules.etcd.host.PeerConnections;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -27,6 +29,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +39,7 @@ import java.util.stream.Stream;
  * @param status what it reported beforehand; empty if it did not answer
  * @param refusal why it refuses our reads although it answers; it then refuses a transfer too
  * @param cluster the id of its cluster; empty if no member of it could be queried
+ * @param peers the peer connections that worked right before the interruption
  */
 record GuardedMember(
         String unit,
@@ -43,11 +47,13 @@ record GuardedMember(
         EtcdGuardSettings settings,
         Optional<MemberStatus> status,
         Optional<String> refusal,
-        Optional<Long> cluster)
+        Optional<Long> cluster,
+        AtomicReference<Optional<PeerConnections>> peers)
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MAX_STATE_AGE = Duration.ofMillis(500);
 
     /** The reasons that show a member not to serve, as opposed to refusing us. */
     private static final Set<MemberReason> NOT_SERVING =
@@ -85,7 +91,8 @@ record GuardedMember(
                             refusal,
                             state.answered().stream()
                                     .map(answered -> answered.status().cluster())
-                                    .findFirst());
+                                    .findFirst(),
+                            new AtomicReference<>(Optional.empty()));
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
                 return Optional.of(found);
@@ -177,7 +184,7 @@ record GuardedMember(
             throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.quorumTimeout());
         while (true) {
-            GuardVerdict verdict = judge(host, situation);
+            GuardVerdict verdict = judge(host, situation, survey(host, situation.purpose()));
             if (!(verdict instanceof GuardVerdict.Denied denied)
                     || denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
                     || situation.purpose() == Purpose.PLAN
@@ -189,16 +196,20 @@ record GuardedMember(
         }
     }
 
-    private GuardVerdict judge(HostAccess host, Situation situation)
+    /** Queries the cluster; before an act, also records which peer connections work. */
+    private ClusterState survey(HostAccess host, Purpose purpose)
             throws Failure, InterruptedException {
-        if (refusal.isPresent()) {
-            return QuorumRules.judgeBlind(
-                    PeerCensus.take(host, connections),
-                    situation,
-                    refusal.get(),
-                    QuorumRules.remedy(MemberReason.LOGIN_NEEDED));
-        }
         ClusterState state = ClusterSurvey.of(host, connections);
+        if (purpose != Purpose.ACT || peers.get().isPresent() || !state.hasQuorum()) {
+            return state;
+        }
+        Countdown fresh = new Countdown(MAX_STATE_AGE);
+        peers.set(Optional.of(PeerConnections.working(host, connections, state)));
+        return fresh.isOver() ? ClusterSurvey.of(host, connections) : state;
+    }
+
+    private GuardVerdict judge(HostAccess host, Situation situation, ClusterState state)
+            throws Failure, InterruptedException {
         Optional<MemberStatus> self = state.on(host.name()).map(MemberReport.Answered::status);
         if (self.filter(MemberStatus::learner).isPresent()) {
             return new GuardVerdict.Allowed(new ResultBuilder().put("learner", true).fields());
@@ -288,13 +299,13 @@ record GuardedMember(
     @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.startDeadline());
+        CrashLoopWatch crashes = new CrashLoopWatch(unit);
         long reported = 0;
         while (true) {
+            Optional<HostMembers.Member> member =
+                    HostMembers.query(host, unit, List.of()).find(unit);
             HostMembers.State state =
-                    HostMembers.query(host, unit, List.of())
-                            .find(unit)
-                            .map(HostMembers.Member::state)
-                            .orElse(HostMembers.State.STOPPED);
+                    member.map(HostMembers.Member::state).orElse(HostMembers.State.STOPPED);
             if (state == HostMembers.State.STOPPED) {
                 return false;
             }
@@ -303,7 +314,13 @@ record GuardedMember(
                             ? whyNotServing(host)
                             : Optional.of(unit + " is starting or stopping");
             if (problem.isEmpty()) {
+                if (peers.get().isPresent()) {
+                    peers.get().get().verify(host, settings.quorumTimeout());
+                }
                 return true;
+            }
+            if (member.filter(found -> found.kind() == HostMembers.Kind.UNIT).isPresent()) {
+                crashes.check(host);
             }
             if (time.isOver()) {
                 throw Failure.of(

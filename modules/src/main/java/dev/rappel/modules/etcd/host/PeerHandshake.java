@@ -5,19 +5,14 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.tls.TlsSettings;
-import java.io.EOFException;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.ByteChannel;
-import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +29,7 @@ import javax.net.ssl.SSLException;
  */
 public record PeerHandshake(
         List<X509Certificate> chain, PrivateKey key, List<X509Certificate> trusted) {
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
+
     private static final String UNKNOWN_AUTHORITY = "unknown authority";
 
     /** The message of Java for an alert that the other side has sent (RFC 8446, section 6). */
@@ -48,11 +43,20 @@ public record PeerHandshake(
         THE_OTHER
     }
 
+    /** The kind of a refusal. */
+    public enum Cause {
+        /** The other member reports this one's certificate or CA as expired. */
+        EXPIRED,
+        /** Any other TLS error about a certificate. */
+        CERTIFICATE,
+        /** The connection was closed after the handshake, as when etcd's SAN or CRL check fails. */
+        CLOSED
+    }
+
     /**
-     * @param why in the words of TLS
-     * @param isForDate whether the other member reports this one's certificate or CA as expired
+     * @param why the reason, for messages
      */
-    public record Refusal(Refused who, String why, boolean isForDate) {}
+    public record Refusal(Refused who, String why, Cause cause) {}
 
     public PeerHandshake {
         chain = List.copyOf(chain);
@@ -71,81 +75,51 @@ public record PeerHandshake(
     }
 
     /**
-     * The reason why the two would not speak; empty where they would, and where nobody can tell.
+     * Returns why either side refuses the other; empty if they connect, or if there is no answer.
      */
     public Optional<Refusal> with(HostAccess host, ListedMember other)
             throws Failure, InterruptedException {
+        TlsSettings tls = tlsSettings();
         for (String written : other.peerUrls()) {
             Endpoint.Url url = Endpoint.Url.parse(written);
             if (!url.tls()) {
                 continue;
             }
-            try (ByteChannel raw = host.connect(url.host(), url.port(), DEADLINE)) {
-                return refusal(raw, url);
-            } catch (IOException e) {
-                // It ends as it likes once the question is answered.
-            } catch (Failure away) {
-                if (away.kind() == Failure.Kind.UNREACHABLE) {
-                    throw away;
-                }
+            PeerProbe.Result result = PeerProbe.run(host, url, tls);
+            if (result instanceof PeerProbe.Refused) {
+                // A member that is shutting down closes connections too, but not twice.
+                result = PeerProbe.run(host, url, tls);
+            }
+            if (result instanceof PeerProbe.Refused(Refusal refusal)) {
+                return Optional.of(refusal);
+            }
+            if (result instanceof PeerProbe.Accepted) {
+                break;
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Refusal> refusal(ByteChannel raw, Endpoint.Url url) throws Failure {
-        Thread late = Thread.ofVirtual().start(() -> closeLater(raw));
-        try {
-            greet(raw, url);
-            return Optional.empty();
-        } catch (EOFException ended) {
-            return Optional.empty(); // it may be about to stop
-        } catch (SSLException e) {
-            Matcher alert = ALERT.matcher(String.valueOf(e.getMessage()));
-            if (alert.find()) {
-                // Java shows no certificate to those who name only other authorities.
-                String why =
-                        alert.group(1).equalsIgnoreCase("certificate_required")
+    TlsSettings tlsSettings() throws Failure {
+        return TlsSettings.of(trusted, chain, Optional.of(key), !trusted.isEmpty());
+    }
+
+    /** The refusal that a TLS error stands for; empty if it is not about a certificate. */
+    static Optional<Refusal> refusalIn(SSLException error) {
+        Matcher alert = ALERT.matcher(String.valueOf(error.getMessage()));
+        if (!alert.find()) {
+            return ofCertificate(error)
+                    .map(why -> new Refusal(Refused.THE_OTHER, why, Cause.CERTIFICATE));
+        }
+        String name = alert.group(1).toLowerCase(Locale.ROOT);
+        // Java presents no certificate to a server that names only other CAs.
+        return Optional.of(
+                new Refusal(
+                        Refused.THIS_ONE,
+                        name.equals("certificate_required")
                                 ? UNKNOWN_AUTHORITY
-                                : alert.group(1).replace('_', ' ');
-                return Optional.of(
-                        new Refusal(
-                                Refused.THIS_ONE,
-                                why,
-                                alert.group(1).equalsIgnoreCase("certificate_expired")));
-            }
-            return ofCertificate(e).map(why -> new Refusal(Refused.THE_OTHER, why, false));
-        } catch (IOException e) {
-            return Optional.empty();
-        } finally {
-            late.interrupt();
-        }
-    }
-
-    /** Closes the connection after a while; a reader of a closed one has waited for long enough. */
-    private static void closeLater(ByteChannel raw) {
-        try {
-            Thread.sleep(DEADLINE);
-            raw.close();
-        } catch (InterruptedException | IOException e) {
-            // It was answered before, or is closed already.
-        }
-    }
-
-    /**
-     * Sends a request after the handshake: with TLS 1.3 a refusal comes only in the place of its
-     * answer.
-     */
-    private void greet(ByteChannel raw, Endpoint.Url url) throws Failure, IOException {
-        TlsSettings client = TlsSettings.of(trusted, chain, Optional.of(key), !trusted.isEmpty());
-        try (ByteChannel tls = client.over(raw, url.host(), url.port())) {
-            String question =
-                    "GET /version HTTP/1.1\r\nHost: "
-                            + url.host()
-                            + "\r\nConnection: close\r\n\r\n";
-            tls.write(ByteBuffer.wrap(question.getBytes(StandardCharsets.ISO_8859_1)));
-            var _ = tls.read(ByteBuffer.allocate(1 << 10));
-        }
+                                : name.replace('_', ' '),
+                        name.equals("certificate_expired") ? Cause.EXPIRED : Cause.CERTIFICATE));
     }
 
     /** The fault that was found in the other one's certificate; empty where it was none. */

@@ -185,8 +185,7 @@ public final class StartupFilesCheck {
                                     + " expired on "
                                     + all.getLast().getNotAfter().toInstant()
                                     + ": after a restart it would trust no other member",
-                            "renew the authority's certificate with the same key on all members"
-                                    + " first; then restart them"));
+                            "replace it with etcd-renew-certificates.yml"));
         }
         return good;
     }
@@ -194,12 +193,23 @@ public final class StartupFilesCheck {
     private void greet(PeerHandshake greeting, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         for (ListedMember other : others(connections)) {
-            Optional<PeerHandshake.Refusal> refusal = greeting.with(host, other);
+            Optional<PeerHandshake.Refusal> refusal =
+                    greeting.with(host, other)
+                            .filter(result ->
+                                    result.cause() != PeerHandshake.Cause.CLOSED
+                                            || !bindsSourceAddress());
             if (refusal.isPresent()) {
                 found.add(refused(other.name(), refusal.get()));
                 return;
             }
         }
+    }
+
+    /** Whether etcd calls from its advertised address, which our probe cannot imitate. */
+    private boolean bindsSourceAddress() {
+        return config.value("feature-gates")
+                .filter(gates -> gates.contains("SetMemberLocalAddr=true"))
+                .isPresent();
     }
 
     private HostProblem refused(String other, PeerHandshake.Refusal refusal) {
@@ -208,7 +218,7 @@ public final class StartupFilesCheck {
                     "%s does not match the certificate of %s (%s): after a restart the two could not connect"
                             .formatted(shown(PEER + "trusted-ca-file"), other, refusal.why()),
                     TO_RENEW);
-        } else if (refusal.isForDate()) {
+        } else if (refusal.cause() == PeerHandshake.Cause.EXPIRED) {
             // This member's own dates are good, and so are those of the authority on its disk.
             return new HostProblem(
                     other
@@ -220,7 +230,11 @@ public final class StartupFilesCheck {
         return new HostProblem(
                 "%s refuses %s (%s): the other members would refuse it after a restart"
                         .formatted(other, shown(PEER + "cert-file"), refusal.why()),
-                TO_RENEW);
+                refusal.cause() == PeerHandshake.Cause.CLOSED
+                        ? "see the reason on "
+                                + other
+                                + ": journalctl -u etcd | grep 'rejected connection'"
+                        : TO_RENEW);
     }
 
     /**
