@@ -28,6 +28,7 @@ import dev.rappel.modules.etcd.cluster.QuorumGuard;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
@@ -87,6 +88,15 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         if (found.isEmpty()) {
             found = StartupPlacesCheck.findings(host, member).stream().findFirst();
         }
+        Optional<MinorVersion> minor = RestartHindrances.minor(member);
+        if (found.isEmpty() && minor.isPresent()) {
+            found = RevocationListCheck.findings(host, member, minor.get()).stream().findFirst();
+        }
+        if (found.isEmpty() && minor.isPresent()) {
+            found =
+                    PeerUrlCheck.ofPendingConfig(
+                            host, member, member.config(minor.get()), connections);
+        }
         return found.isPresent()
                 ? found
                 : StartupFilesCheck.findings(host, member, connections).stream().findFirst();
@@ -106,6 +116,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         boolean stopped = false;
         boolean program = false;
         boolean config = false;
+        Optional<DiscoveredMember> withOptions = Optional.empty();
         for (Act act : earlier) {
             String subject = act.subject();
             if (act.kind() == Act.Kind.CHECK) {
@@ -120,14 +131,27 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             }
             DiscoveredMember.Program etcd = member.programs().get("etcd");
             program |= etcd != null && etcd.path().equals(subject);
+            // Only etcd.options declares the text that it writes.
+            Optional<DiscoveredMember> stillKnown =
+                    withOptions.filter(known ->
+                            known.texts().stream().noneMatch(t -> t.path().equals(subject)));
+            withOptions =
+                    act.effects(OptionsModule.OptionsWritten.class)
+                            .map(OptionsModule.OptionsWritten::member)
+                            .filter(written -> written.unit().equals(member.unit()))
+                            .findFirst()
+                            .or(() -> stillKnown);
             config |=
                     subject.startsWith(dropIns)
                             || member.texts().stream().anyMatch(t -> t.path().equals(subject));
         }
-        // Planned files are checked once they are there.
+        // Other planned files are checked once they are there. Existing problems may be fixed by
+        // them.
         Optional<HostProblem> hindrance =
                 config
-                        ? Optional.empty()
+                        ? withOptions
+                                .filter(_ -> RestartHindrances.ofConfig(member).isEmpty())
+                                .flatMap(RestartHindrances::ofConfig)
                         : program ? RestartHindrances.ofConfig(member) : observed.hindrance();
         if (stopped) {
             return new RestartNeed(member.stopped(), false, false, hindrance);
@@ -257,8 +281,14 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             Act act,
             Predicate<MemberAlarm> known)
             throws Failure, InterruptedException {
-        // systemd may have started it several times while the host booted: that is no failure.
-        serves(host, act, call.args(), () -> {});
+        CrashLoopWatch crashes = new CrashLoopWatch(call.args().access().unit());
+        serves(
+                host,
+                act,
+                call.args(),
+                PlannedMemberStart.of(act).supervisor() instanceof SystemdUnit
+                        ? () -> crashes.check(host)
+                        : () -> {});
         bringsNoAlarm(host, call, known);
     }
 

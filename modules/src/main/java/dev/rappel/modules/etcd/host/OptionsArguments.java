@@ -1,9 +1,9 @@
 package dev.rappel.modules.etcd.host;
 
-import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -18,11 +18,7 @@ public record OptionsArguments(
                 @DefaultValue("as wanted")
                 @ExampleValue("round trips take 230 ms")
                 String why,
-        @Doc("etcd's unit; `.service` may be left out.")
-                @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
-                @DefaultValue("etcd")
-                @ExampleValue("etcd")
-                String unit) {
+        @FlattenedRecord MemberAccess access) {
     public OptionsArguments {
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
     }

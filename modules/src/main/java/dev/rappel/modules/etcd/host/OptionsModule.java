@@ -12,24 +12,38 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.OptionResourceCosts;
 import dev.rappel.modules.etcd.config.OptionSetter;
 import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Sets options in the configuration files of a member. */
-final class OptionsModule implements Module<OptionsArguments, DiscoveredMember> {
+final class OptionsModule implements Module<OptionsArguments, OptionsModule.State> {
+    /**
+     * @param listed the member in the member list; queried only if its peer listeners change
+     * @param rejection the error with which the installed binary rejects the wanted values
+     */
+    record State(
+            DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection) {
+        State with(DiscoveredMember other) {
+            return new State(other, listed, rejection);
+        }
+    }
+
     /** The member's files as an earlier task will have left them. */
-    private record OptionsWritten(DiscoveredMember member) implements Effect {}
+    record OptionsWritten(DiscoveredMember member) implements Effect {}
 
     static final ModuleSpec<OptionsArguments> SPEC =
             ModuleSpec.of(
@@ -60,25 +74,55 @@ final class OptionsModule implements Module<OptionsArguments, DiscoveredMember> 
     }
 
     @Override
-    public ObservationMethod<DiscoveredMember> observe(ModuleCall<OptionsArguments> call) {
-        String unit = call.args().unit();
-        return new ObservationMethod.Scripted<>(
-                discovery.ask(unit), reply -> discovery.answer(unit, reply));
+    public ObservationMethod<State> observe(ModuleCall<OptionsArguments> call) {
+        return new ObservationMethod.Direct<>(host -> observe(host, call));
+    }
+
+    private State observe(HostAccess host, ModuleCall<OptionsArguments> call)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        Map<String, String> options = call.args().options();
+        Optional<MinorVersion> minor = RestartHindrances.minor(member);
+        if (minor.isEmpty()
+                || OptionSetter.set(member.config(minor.get()), minor.get(), options, "")
+                        .files()
+                        .isEmpty()) {
+            return new State(member, Optional.empty(), Optional.empty());
+        }
+        // A configuration file takes durations as bare numbers, which flags do not; OptionSetter
+        // checks those.
+        boolean inFile = member.config(minor.get()).configFile().isPresent();
+        List<String> flags =
+                options.entrySet().stream()
+                        .filter(option ->
+                                !option.getValue().isEmpty()
+                                        && RestartHindrances.isWhole(option.getValue()))
+                        .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
+                        .map(option -> "--" + option.getKey() + "=" + option.getValue())
+                        .toList();
+        return new State(
+                member,
+                options.containsKey(PeerUrlCheck.OPTION)
+                        ? PeerUrlCheck.listed(
+                                host, MemberAccessByHost.of(call, OptionsArguments::access))
+                        : Optional.empty(),
+                RestartHindrances.rejection(
+                        host, Objects.requireNonNull(member.programs().get("etcd")).path(), flags));
     }
 
     @Override
-    public DiscoveredMember predict(
-            DiscoveredMember observed, ModuleCall<OptionsArguments> call, List<Act> earlier) {
-        return earlier.stream()
-                .flatMap(act -> act.effects(OptionsWritten.class))
-                .map(OptionsWritten::member)
-                .filter(member -> member.unit().equals(observed.unit()))
-                .reduce(observed, (_, last) -> last);
+    public State predict(State observed, ModuleCall<OptionsArguments> call, List<Act> earlier) {
+        return observed.with(
+                earlier.stream()
+                        .flatMap(act -> act.effects(OptionsWritten.class))
+                        .map(OptionsWritten::member)
+                        .filter(member -> member.unit().equals(observed.member().unit()))
+                        .reduce(observed.member(), (_, last) -> last));
     }
 
     @Override
-    public Change<DiscoveredMember> diff(
-            DiscoveredMember member, ModuleCall<OptionsArguments> call) {
+    public Change<State> diff(State state, ModuleCall<OptionsArguments> call) {
+        DiscoveredMember member = state.member();
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();
@@ -106,6 +150,14 @@ final class OptionsModule implements Module<OptionsArguments, DiscoveredMember> 
         if (done.files().isEmpty()) {
             return new Change.None<>();
         }
+        if (state.rejection().isPresent()) {
+            return new Change.Blocked<>(
+                    "etcd "
+                            + member.installed().orElseThrow().written()
+                            + " rejects the new options: "
+                            + state.rejection().get(),
+                    "write the value as the flag takes it: sizes in bytes (8589934592), durations with a unit (5s)");
+        }
         long database = member.data().stream().mapToLong(DataFolder::dbBytes).max().orElse(0);
         if (Optional.ofNullable(call.args().options().get("quota-backend-bytes"))
                 .flatMap(OptionResourceCosts::quota)
@@ -119,6 +171,16 @@ final class OptionsModule implements Module<OptionsArguments, DiscoveredMember> 
                     Change.Lifted.BY_ACTS);
         }
         DiscoveredMember then = ConfigFileInstaller.promised(member, done);
+        Optional<HostProblem> moved =
+                state.listed()
+                        .flatMap(listed ->
+                                PeerUrlCheck.problem(
+                                        listed,
+                                        PeerUrlCheck.listenUrls(member.config(minor.get())),
+                                        PeerUrlCheck.listenUrls(then.config(minor.get()))));
+        if (moved.isPresent()) {
+            return moved.get().blocked();
+        }
         List<Act> acts = new ArrayList<>();
         acts.add(
                 ConfigFileInstaller.check(
@@ -130,7 +192,7 @@ final class OptionsModule implements Module<OptionsArguments, DiscoveredMember> 
                     ConfigFileInstaller.write(member, done, file, List.of())
                             .having(List.of(new OptionsWritten(then))));
         }
-        return new Change.Some<>(acts, then, Set.of());
+        return new Change.Some<>(acts, state.with(then), Set.of());
     }
 
     @Override
@@ -140,15 +202,12 @@ final class OptionsModule implements Module<OptionsArguments, DiscoveredMember> 
     }
 
     @Override
-    public Undo undo(
-            DiscoveredMember before,
-            ModuleCall<OptionsArguments> call,
-            Change.Some<DiscoveredMember> change) {
-        return ConfigFileInstaller.undo(before, change.acts());
+    public Undo undo(State before, ModuleCall<OptionsArguments> call, Change.Some<State> change) {
+        return ConfigFileInstaller.undo(before.member(), change.acts());
     }
 
     @Override
-    public Value.Fields result(DiscoveredMember member, ModuleCall<OptionsArguments> call) {
+    public Value.Fields result(State state, ModuleCall<OptionsArguments> call) {
         return ModuleCall.nothing();
     }
 }

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
@@ -18,6 +19,7 @@ import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -74,26 +76,25 @@ final class RestartHindrances {
             return Optional.empty();
         }
         MemberConfig config = member.config(minor.get());
-        Value[] words =
-                Stream.concat(
-                                Stream.of(etcd.path()),
-                                ConfigTranslator.translate(config, minor.get(), minor.get())
-                                        .flags()
-                                        .stream())
-                        .map(Value.Text::new)
-                        .toArray(Value[]::new);
+        return rejection(
+                        host,
+                        etcd.path(),
+                        ConfigTranslator.translate(config, minor.get(), minor.get()).flags())
+                .map(why ->
+                        new HostProblem(
+                                etcd.path() + " rejects its options: " + why,
+                                "correct them: systemctl cat " + member.unit()));
+    }
+
+    /** The error with which an etcd binary rejects these flags; empty if it parses them. */
+    static Optional<String> rejection(HostAccess host, String binary, List<String> flags)
+            throws Failure, InterruptedException {
+        Value[] arguments = ScriptFactory.values(Stream.concat(Stream.of(binary), flags.stream()));
         ScriptResult reply =
                 host.run(
-                        Script.of(MemberDiscovery.text("oracle.sh"), DEADLINE, words)
+                        Script.of(MemberDiscovery.text("oracle.sh"), DEADLINE, arguments)
                                 .having(Script.Impact.NONE));
-        return reply.ok()
-                ? Optional.empty()
-                : reply.lines().stream()
-                        .findFirst()
-                        .map(why ->
-                                new HostProblem(
-                                        etcd.path() + " rejects its options: " + why,
-                                        "correct them: systemctl cat " + member.unit()));
+        return reply.ok() ? Optional.empty() : reply.lines().stream().findFirst();
     }
 
     /**

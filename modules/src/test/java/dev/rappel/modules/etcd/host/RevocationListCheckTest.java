@@ -1,0 +1,47 @@
+package dev.rappel.modules.etcd.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.nio.charset.StandardCharsets;
+import java.security.KeyPairGenerator;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Date;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.X509v2CRLBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.Test;
+
+final class RevocationListCheckTest {
+    @Test
+    void from_3_6_on_only_der_is_read() throws Exception {
+        byte[] der =
+                new X509v2CRLBuilder(new X500Name("CN=ca"), Date.from(Instant.now()))
+                        .build(
+                                new JcaContentSignerBuilder("SHA256withECDSA")
+                                        .build(
+                                                KeyPairGenerator.getInstance("EC")
+                                                        .generateKeyPair()
+                                                        .getPrivate()))
+                        .getEncoded();
+        byte[] pem =
+                ("-----BEGIN X509 CRL-----\n"
+                                + Base64.getMimeEncoder().encodeToString(der)
+                                + "\n-----END X509 CRL-----\n")
+                        .getBytes(StandardCharsets.US_ASCII);
+
+        assertThat(problem(pem, 5)).isEmpty();
+        assertThat(problem(der, 5)).isEmpty();
+        assertThat(problem(der, 7)).isEmpty();
+        assertThat(problem(pem, 6)).contains("peer-crl-file /crl is PEM", "only as DER");
+        assertThat(problem(new byte[0], 5)).contains("is not a CRL");
+    }
+
+    private static String problem(byte[] content, int minor) {
+        return RevocationListCheck.problem(
+                        "peer-crl-file", "/crl", content, new MinorVersion(3, minor))
+                .map(HostProblem::what)
+                .orElse("");
+    }
+}
