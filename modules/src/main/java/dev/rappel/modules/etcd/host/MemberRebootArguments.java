@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
@@ -24,6 +25,12 @@ public record MemberRebootArguments(
                                 + " has them. Where it is not given: those that there were right before.")
                 @ExampleValue("\"{{health.alarms}}\"")
                 Optional<String> alarms,
+        @Doc(
+                        "Reboot although neither `/etc/fstab` nor a mount unit is seen to mount the member's data at boot.")
+                @DefaultFromVariable("etcd_assume_mounted")
+                @DefaultValue("false")
+                @ExampleValue("true")
+                boolean assumeMounted,
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
 

@@ -9,7 +9,6 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -19,7 +18,6 @@ import dev.rappel.modules.host.BootState;
 import dev.rappel.modules.host.RebootArguments;
 import dev.rappel.modules.host.RebootModule;
 import dev.rappel.modules.systemd.PlannedUnitState;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,8 +36,6 @@ public final class MemberRebootModule
      * @param loss why the member's data would not outlive the host's boot
      */
     public record State(BootState host, RestartNeed member, Optional<HostProblem> loss) {}
-
-    private static final Duration DEADLINE = Duration.ofSeconds(15);
 
     public static final ModuleSpec<MemberRebootArguments> SPEC =
             ModuleSpec.of(
@@ -95,29 +91,8 @@ public final class MemberRebootModule
             return new State(
                     RebootModule.look(host, call.args().reboot().onlyIfNeeded()),
                     member,
-                    loss(host, member.member()));
+                    DataMountCheck.problem(host, member.member(), call.args().assumeMounted()));
         });
-    }
-
-    /** Some keep etcd's data in memory, to be fast. */
-    static Optional<HostProblem> loss(HostAccess host, DiscoveredMember member)
-            throws Failure, InterruptedException {
-        for (DiscoveredMember.DataFolder data : member.data()) {
-            Script question =
-                    Script.of("stat -f -L -c %T -- \"$1\"", DEADLINE, new Value.Text(data.path()))
-                            .having(Script.Impact.NONE);
-            if (data.isOpen() && host.run(question).out().strip().matches("tmpfs|ramfs")) {
-                return Optional.of(
-                        new HostProblem(
-                                "the member's data is in memory ("
-                                        + data.path()
-                                        + ") and would be"
-                                        + " gone after a reboot",
-                                "move it to a disk first; or let another host take its place:"
-                                        + " etcd-replace-member.yml"));
-            }
-        }
-        return Optional.empty();
     }
 
     @Override
