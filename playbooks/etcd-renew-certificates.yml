@@ -8,6 +8,7 @@
 #   1. all members trust both authorities, and are restarted for that, the leader last
 #   2. they get the new certificates; clients must trust the new authority by then
 #   3. with -e etcd_drop_old_authority=true the old one goes; clients need certificates of the new one by then
+# A CA that has already expired is replaced in one run. All members restart at the same time: a short outage.
 #
 # The old files stay on each host, as .NAME.rappel-before. The way back is the same playbook with a folder of them.
 #
@@ -76,6 +77,10 @@
   hosts: etcd
   become: true
   tasks:
+    - name: Restart all members with the new CA
+      etcd.expired_ca_restart:
+      when: renewal.step == 'replace'
+
     - name: Check the cluster health
       etcd.health:
         timeout: 60s

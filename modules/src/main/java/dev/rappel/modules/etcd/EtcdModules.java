@@ -5,6 +5,7 @@ import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.UserCacheFolder;
 import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.certificates.CertificateFilesModule;
+import dev.rappel.modules.etcd.certificates.ExpiredCaRestartModule;
 import dev.rappel.modules.etcd.certificates.RenewalPreflightModule;
 import dev.rappel.modules.etcd.downgrade.DowngradeModule;
 import dev.rappel.modules.etcd.downgrade.RaftSnapshotModule;
@@ -63,6 +64,9 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(
                         RenewalPreflightModule.SPEC,
                         () -> new RenewalPreflightModule(host.discovery())),
+                new ModuleRegistration(
+                        ExpiredCaRestartModule.SPEC,
+                        () -> new ExpiredCaRestartModule(host.discovery())),
                 new ModuleRegistration(
                         CertificateFilesModule.SPEC,
                         () -> new CertificateFilesModule(host.discovery())),

@@ -15,7 +15,7 @@ public record CertificateFilesArguments(
         @Doc(
                         "`trust`: the new authority is trusted beside the old one; `certificates`: the"
                                 + " new certificates and keys; `drop`: only the new authority is"
-                                + " trusted; `none`: nothing.")
+                                + " trusted; `replace`: an expired CA and the certificates together; `none`: nothing.")
                 @DefaultValue("certificates")
                 @ExampleValue("\"{{renewal.step}}\"")
                 String step,
@@ -27,8 +27,9 @@ public record CertificateFilesArguments(
                 boolean verify,
         @FlattenedRecord MemberAccess access) {
     public CertificateFilesArguments {
-        if (!step.matches("trust|certificates|drop|none")) {
-            throw new IllegalArgumentException("`step` is trust, certificates, drop or none");
+        if (!step.matches("replace|trust|certificates|drop|none")) {
+            throw new IllegalArgumentException(
+                    "`step` is replace, trust, certificates, drop or none");
         }
     }
 }

@@ -14,12 +14,15 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.HostProblem;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
+import dev.rappel.modules.etcd.host.PeerConnections;
 import dev.rappel.modules.etcd.host.StartupFilesCheck;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,10 +103,14 @@ public final class CertificateFilesModule
                             file.words(),
                             steps.toArray(Step[]::new)));
         }
-        if (call.args().verify() && call.args().step().equals("certificates")) {
+        if (verifies(call.args())) {
             acts.add(Act.quiet(Act.Kind.CHECK, "connections", "the member serves with them"));
         }
         return new Change.Some<>(acts, new State(List.of()), Set.of());
+    }
+
+    private static boolean verifies(CertificateFilesArguments args) {
+        return args.verify() && RenewalStep.of(args.step()) == RenewalStep.CERTIFICATES;
     }
 
     private static Step step(String script, Stream<String> words) {
@@ -117,6 +124,16 @@ public final class CertificateFilesModule
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
             verify(host, call);
+        } else if (verifies(call.args())
+                && act.steps().stream().anyMatch(Step.Run.class::isInstance)) {
+            MemberAccessByHost connections =
+                    MemberAccessByHost.of(call, CertificateFilesArguments::access);
+            PeerConnections peers =
+                    PeerConnections.working(host, connections, ClusterSurvey.of(host, connections));
+            StepRunner.run(host, act.subject() + " was not changed", act.steps());
+            peers.verify(
+                    host,
+                    Duration.ZERO); // etcd loads the files for each connection: nothing to wait for
         } else {
             StepRunner.run(host, act.subject() + " was not changed", act.steps());
         }

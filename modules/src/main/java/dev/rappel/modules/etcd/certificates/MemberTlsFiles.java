@@ -7,8 +7,12 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
+import dev.rappel.modules.tls.PemReader;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +23,14 @@ import java.util.SequencedMap;
  * The certificates, keys and authorities that a member is told.
  *
  * @param files by the options that name them, as far as they are there
+ * @param replacedCas by option, the CAs that the process loaded, where Rappel has replaced the file
+ *     since
  */
-record MemberTlsFiles(String host, DiscoveredMember member, SequencedMap<String, HostFile> files) {
+record MemberTlsFiles(
+        String host,
+        DiscoveredMember member,
+        SequencedMap<String, HostFile> files,
+        Map<String, List<X509Certificate>> replacedCas) {
     /** The options with an authority's certificates, which etcd reads only when it starts. */
     static final List<String> AUTHORITIES = List.of("trusted-ca-file", "peer-trusted-ca-file");
 
@@ -32,6 +42,11 @@ record MemberTlsFiles(String host, DiscoveredMember member, SequencedMap<String,
 
     MemberTlsFiles {
         files = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(files));
+        replacedCas = Map.copyOf(replacedCas);
+    }
+
+    MemberTlsFiles(String host, DiscoveredMember member, SequencedMap<String, HostFile> files) {
+        this(host, member, files, Map.of());
     }
 
     static MemberTlsFiles on(HostAccess host, MemberDiscovery discovery, String unit)
@@ -67,7 +82,77 @@ record MemberTlsFiles(String host, DiscoveredMember member, SequencedMap<String,
                 files.put(option, HostFile.parse(line));
             }
         }
-        return new MemberTlsFiles(host.name(), member, files);
+        MemberTlsFiles onDisk = new MemberTlsFiles(host.name(), member, files);
+        return onDisk.waitsForRestart()
+                ? new MemberTlsFiles(host.name(), member, files, onDisk.readReplacedCas(host))
+                : onDisk;
+    }
+
+    private Map<String, List<X509Certificate>> readReplacedCas(HostAccess access)
+            throws Failure, InterruptedException {
+        String started = Long.toString((long) member.process().orElseThrow().started());
+        Map<String, List<X509Certificate>> replaced = new HashMap<>();
+        for (String option : AUTHORITIES) {
+            Optional<HostFile> file = file(option);
+            String backup =
+                    file.isEmpty()
+                            ? ""
+                            : access.run(
+                                            ScriptFactory.reading(
+                                                    ScriptFactory.text(
+                                                            MemberTlsFiles.class, "replaced.sh"),
+                                                    file.get().path(),
+                                                    started))
+                                    .out();
+            if (!backup.isBlank()) {
+                replaced.put(
+                        option, new PemReader("the backup of " + option, backup).certificates());
+            }
+        }
+        return replaced;
+    }
+
+    /**
+     * The options whose CA, as the member has loaded it, has expired, so that it accepts no new
+     * connection from peers or clients. An expired CA that is merely left over in a bundle does not
+     * count.
+     */
+    List<String> expiredCaOptions() throws Failure {
+        List<String> expired = new ArrayList<>();
+        for (String option : AUTHORITIES) {
+            Optional<HostFile> file = file(option);
+            if (file.isEmpty()) {
+                continue;
+            }
+            List<X509Certificate> loaded =
+                    replacedCas.getOrDefault(option, file.get().certificates());
+            List<X509Certificate> valid = loaded.stream().filter(ca -> !isExpired(ca)).toList();
+            // Which CA signs the certificates of clients is not known here.
+            if (valid.isEmpty()
+                    || (option.startsWith("peer-")
+                            && valid.size() < loaded.size()
+                            && !issuesPeerCertificate(valid))) {
+                expired.add(option);
+            }
+        }
+        return expired;
+    }
+
+    private boolean issuesPeerCertificate(List<X509Certificate> cas) throws Failure {
+        Optional<HostFile> file = file("peer-cert-file");
+        return file.isEmpty()
+                || file.get().certificates().stream()
+                        .anyMatch(certificate ->
+                                cas.stream()
+                                        .anyMatch(ca ->
+                                                ca.getSubjectX500Principal()
+                                                        .equals(
+                                                                certificate
+                                                                        .getIssuerX500Principal())));
+    }
+
+    static boolean isExpired(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant().isBefore(Instant.now());
     }
 
     /** A relative path means something only to the process. */

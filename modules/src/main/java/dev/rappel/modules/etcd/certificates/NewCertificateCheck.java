@@ -7,7 +7,6 @@ import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
 import dev.rappel.modules.tls.KeyPairCheck;
 import dev.rappel.modules.tls.PemReader;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,8 +38,11 @@ final class NewCertificateCheck {
         NewCertificateCheck check = new NewCertificateCheck(members, now);
         for (RenewedMember member : members) {
             check.member(member);
-            if (step == RenewalStep.DROP) {
+            if (step == RenewalStep.DROP || step == RenewalStep.REPLACE) {
                 check.stays(member);
+            }
+            if (step == RenewalStep.REPLACE) {
+                check.replaceable(member);
             }
         }
         return List.copyOf(check.found);
@@ -60,6 +62,31 @@ final class NewCertificateCheck {
                         "put a new one into the folder, and run the playbook once to install it");
                 return;
             }
+        }
+    }
+
+    /** Members that restart with the new CA must be able to form a quorum among themselves. */
+    private void replaceable(RenewedMember member) throws Failure {
+        for (String option : member.now().expiredCaOptions()) {
+            if (member.certificates(option).stream().allMatch(MemberTlsFiles::isExpired)) {
+                add(
+                        member,
+                        "the CA in its " + option + " has expired",
+                        "put a valid one into the folder, named as "
+                                + member.now().file(option).orElseThrow().path());
+            }
+        }
+        long configured =
+                listed(member, "initial-cluster").stream()
+                        .map(entry -> entry.split("=", 2)[0])
+                        .distinct()
+                        .count();
+        if (members.size() <= configured / 2) {
+            add(
+                    member,
+                    "an expired CA must be replaced on all members at once, and the play has %d of %d"
+                            .formatted(members.size(), configured),
+                    "run the playbook on all hosts of the cluster");
         }
     }
 
@@ -113,11 +140,12 @@ final class NewCertificateCheck {
         }
         dates(member, name, shown);
         if (whom.isEmpty() || whom.equals(PEER)) {
-            purpose(member, name, shown, SERVER, "servers");
+            purpose(member, name, chain, whom, SERVER, "servers");
             names(member, name, shown, whom);
         }
-        if (whom.equals(PEER) && member.now().file("peer-client-cert-file").isEmpty()) {
-            purpose(member, name, shown, CLIENT, "clients");
+        if (whom.endsWith("client-")
+                || (whom.equals(PEER) && member.now().file("peer-client-cert-file").isEmpty())) {
+            purpose(member, name, chain, whom, CLIENT, "clients");
         }
         if (whom.startsWith(PEER)) {
             trusted(member, name, chain);
@@ -155,17 +183,29 @@ final class NewCertificateCheck {
     }
 
     private void purpose(
-            RenewedMember member, String name, X509Certificate shown, String purpose, String whom) {
-        try {
-            List<String> purposes = shown.getExtendedKeyUsage();
-            if (purposes != null && !purposes.contains(purpose)) {
-                add(
-                        member,
-                        name + " is not valid for " + whom,
-                        "make one that is valid for TLS servers and clients: members are both");
-            }
-        } catch (CertificateParsingException e) {
-            add(member, name + " cannot be read whole: " + e.getMessage(), "make a new one");
+            RenewedMember member,
+            String name,
+            List<X509Certificate> chain,
+            String prefix,
+            String usage,
+            String role)
+            throws Failure {
+        List<X509Certificate> authorities =
+                member.authorities((prefix.startsWith(PEER) ? PEER : "") + "trusted-ca-file");
+        if (!CertificateChainCheck.permits(chain.getFirst(), usage)) {
+            add(
+                    member,
+                    name + " is not valid for " + role,
+                    "make one that is valid for TLS servers and clients: members are both");
+        } else if (CertificateChainCheck.of(chain, authorities)
+                && !CertificateChainCheck.of(chain, authorities, usage)) {
+            add(
+                    member,
+                    name
+                            + " is not valid for "
+                            + role
+                            + ": the extended key usage of a CA in its chain excludes them",
+                    "issue it from a CA that permits serverAuth and clientAuth");
         }
     }
 

@@ -14,35 +14,39 @@ final class OwnAccessCheck {
     static Optional<ClusterProblem> problem(
             RenewedMember member, RenewalStep step, MemberAccess access) throws Failure {
         String host = member.now().host();
-        if (step == RenewalStep.CERTIFICATES && access.cacert().isPresent()) {
+        if ((step == RenewalStep.CERTIFICATES || step == RenewalStep.REPLACE)
+                && access.cacert().isPresent()) {
             Path trusted = access.cacert().get();
             var shown = member.certificates("cert-file");
-            return shown.isEmpty()
-                            || CertificateChainCheck.of(
-                                    shown, RenewedMember.read(trusted).certificates())
-                    ? Optional.empty()
-                    : Optional.of(
-                            new ClusterProblem(
-                                    host,
-                                    "its new certificate is signed by an authority that is not in "
-                                            + trusted
-                                            + " (etcd_client_cacert)",
-                                    "add the new authority to that file"));
+            if (!shown.isEmpty()
+                    && !CertificateChainCheck.of(
+                            shown, RenewedMember.read(trusted).certificates())) {
+                return Optional.of(
+                        new ClusterProblem(
+                                host,
+                                "its new certificate is signed by an authority that is not in "
+                                        + trusted
+                                        + " (etcd_client_cacert)",
+                                "add the new authority to that file"));
+            }
         }
-        if (step == RenewalStep.DROP && access.cert().isPresent()) {
+        if ((step == RenewalStep.DROP || step == RenewalStep.REPLACE)
+                && access.cert().isPresent()) {
             Path own = access.cert().get();
-            var trusted = member.certificates("trusted-ca-file");
-            return trusted.isEmpty()
-                            || CertificateChainCheck.of(
-                                    RenewedMember.read(own).certificates(), trusted)
-                    ? Optional.empty()
-                    : Optional.of(
-                            new ClusterProblem(
-                                    host,
-                                    "it would no longer accept "
-                                            + own
-                                            + " (etcd_client_cert), which is of the old authority",
-                                    "name a certificate of the new one"));
+            var trusted =
+                    step == RenewalStep.DROP
+                            ? member.certificates("trusted-ca-file")
+                            : member.authorities("trusted-ca-file");
+            if (!trusted.isEmpty()
+                    && !CertificateChainCheck.of(RenewedMember.read(own).certificates(), trusted)) {
+                return Optional.of(
+                        new ClusterProblem(
+                                host,
+                                "it would no longer accept "
+                                        + own
+                                        + " (etcd_client_cert), which is of the old authority",
+                                "name a certificate of the new one"));
+            }
         }
         return Optional.empty();
     }

@@ -44,6 +44,12 @@ record RenewalPlan(
      */
     private static RenewalStep needed(List<RenewedMember> members, boolean drop, boolean dropping)
             throws Failure {
+        for (RenewedMember member : members) {
+            if (member.now().expiredCaOptions().stream()
+                    .anyMatch(option -> member.given(option).isPresent())) {
+                return RenewalStep.REPLACE;
+            }
+        }
         if (any(members, RenewalStep.TRUST)) {
             return RenewalStep.TRUST;
         }
@@ -91,6 +97,8 @@ record RenewalPlan(
     /** The present step in words, for a plan. */
     String told() {
         return switch (step) {
+            case REPLACE ->
+                    "the CA has expired, so a restarted member could not rejoin the others: all members get the new CA and certificates, and restart at the same time; the cluster is unavailable meanwhile";
             case TRUST ->
                     "first all members trust the new authority beside the old one, and are restarted"
                             + " for that; the new certificates follow in another run";
@@ -111,6 +119,7 @@ record RenewalPlan(
                             ? "the old authority is still trusted: once no client needs it, run this"
                                     + " playbook with -e etcd_drop_old_authority=true"
                             : "";
+            case REPLACE -> "give clients the new CA, and certificates that it has signed";
             case DROP -> "";
         };
     }

@@ -54,11 +54,11 @@ public final class RenewalPreflightModule
                                     ValueType.Simple.TEXT,
                                     "`trust`: all members trust the new authority too;"
                                             + " `certificates`: they get new ones; `drop`: the old"
-                                            + " authority goes; `none`: nothing is left to do."),
+                                            + " authority goes; `replace`: the CA has expired, and everything is replaced at once; `none`: nothing is left to do."),
                             new DeclaredOutput(
                                     "restarts",
                                     ValueType.Simple.BOOL,
-                                    "Whether that step needs members to be restarted."),
+                                    "Whether that step needs a rolling restart."),
                             new DeclaredOutput(
                                     "working",
                                     ValueType.Simple.BOOL,
@@ -119,6 +119,15 @@ public final class RenewalPreflightModule
                             renewal.step(),
                             connections.of(host.partitionHosts().get(i)))
                     .ifPresent(problems::add);
+        }
+        if (problems.isEmpty() && renewal.step() == RenewalStep.CERTIFICATES) {
+            List<HostAccess> hosts = host.partitionHosts();
+            Parallel.all(
+                            members,
+                            member ->
+                                    NewCertificateTrial.problem(
+                                            hosts.get(members.indexOf(member)), member, members))
+                    .forEach(problem -> problem.ifPresent(problems::add));
         }
         return renewal.with(problems);
     }

@@ -7,6 +7,12 @@ import java.util.Locale;
  * it before anybody shows a certificate of it, and nobody must need the old one when that goes.
  */
 enum RenewalStep {
+    /**
+     * The CA has expired: CA and certificates are replaced together, and all members restart at
+     * once.
+     */
+    REPLACE,
+
     /** All members trust the new authority beside the old one. */
     TRUST,
     /** The members show new certificates. */

@@ -88,7 +88,8 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
             boolean authority = MemberTlsFiles.AUTHORITIES.contains(option);
             Optional<RenewedFile> change =
                     switch (step) {
-                        case TRUST -> authority ? trusted(option) : Optional.empty();
+                        case REPLACE -> authority ? trusted(option, true) : exchanged(option);
+                        case TRUST -> authority ? trusted(option, false) : Optional.empty();
                         case CERTIFICATES -> authority ? Optional.empty() : exchanged(option);
                         case DROP -> authority ? alone(option) : Optional.empty();
                         case NONE -> Optional.empty();
@@ -98,23 +99,38 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
         return List.copyOf(changes.values());
     }
 
-    private Optional<RenewedFile> trusted(String option) throws Failure {
+    /**
+     * @param dropExpired whether expired CAs are removed from the file
+     */
+    private Optional<RenewedFile> trusted(String option, boolean dropExpired) throws Failure {
         HostFile old = now.file(option).orElseThrow();
         List<X509Certificate> missing = new ArrayList<>(certificates(option));
         missing.removeAll(old.certificates());
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        StringBuilder text = new StringBuilder(old.text());
-        if (!old.text().endsWith("\n")) {
-            text.append('\n');
+        if (!Sha256.of(old.text().getBytes(StandardCharsets.ISO_8859_1)).equals(old.sha256())) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            "cannot add a CA to " + old.path() + " on " + now.host())
+                    .why("the file also holds a private key")
+                    .help("point " + option + " to a file with only certificates");
+        }
+        StringBuilder text = new StringBuilder();
+        if (dropExpired) {
+            old.certificates().stream()
+                    .filter(ca -> !MemberTlsFiles.isExpired(ca))
+                    .forEach(ca -> text.append(pem(ca)));
+        } else {
+            text.append(old.text()).append(old.text().endsWith("\n") ? "" : "\n");
         }
         missing.forEach(c -> text.append(pem(c)));
         return Optional.of(
                 new RenewedFile(
                         old,
                         FileContent.Inline.of(new Value.Text(text.toString())),
-                        "also trusts " + names(missing)));
+                        (dropExpired ? "drops expired CAs, and trusts " : "also trusts ")
+                                + names(missing)));
     }
 
     private Optional<RenewedFile> alone(String option) throws Failure {

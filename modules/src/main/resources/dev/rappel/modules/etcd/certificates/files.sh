@@ -6,6 +6,12 @@ for f do
   real=$(readlink -f -- "$f")
   if [ ! -f "$real" ]; then echo; continue; fi
   sum=$(sha256sum < "$real") || exit
-  if [ -n "$text" ]; then in=$(base64 -w0 < "$real"); else in=-; fi
+  if [ -z "$text" ]; then
+    in=-
+  elif grep -q 'PRIVATE KEY-----' "$real"; then # the key stays on the host
+    in=$(sed -n '/^-----BEGIN CERTIFICATE-----/,/^-----END CERTIFICATE-----/p' "$real" | base64 -w0)
+  else
+    in=$(base64 -w0 < "$real")
+  fi
   printf '%s %s %s %s\n' "${sum%% *}" "$(stat -c '%a %u:%g' -- "$real")" "${in:--}" "$real"
 done

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -168,6 +169,61 @@ final class RenewalPlanTest {
         Path own = Files.createDirectories(folder.resolve("a"));
         Files.writeString(own.resolve("current.pem"), a.certificate());
         assertThat(member("a", a).given()).containsOnlyKeys("peer-cert-file");
+    }
+
+    @Test
+    void the_key_usage_of_the_ca_counts() throws Exception {
+        give("a", good(old, "a"));
+        give("b", good(old, "b"));
+        trusted = old.certificate(LONG, id_kp_serverAuth);
+        assertThat(problems(false))
+                .contains("not valid for clients: the extended key usage of a CA")
+                .doesNotContain("for servers");
+    }
+
+    @Test
+    void an_expired_ca_is_replaced_together_with_the_certificates() throws Exception {
+        trusted = old.expiredCertificate();
+        String authority = next.certificate();
+        Files.writeString(folder.resolve("ca.pem"), authority);
+        give("a", good(next, "a"));
+        assertThat(problems(false)).contains("still signed by the old authority");
+        give("b", good(next, "b"));
+
+        assertThat(renewal(false).step()).isEqualTo(RenewalStep.REPLACE);
+        assertThat(renewal(false).problems()).isEmpty();
+        List<RenewedFile> changes = member("a", a).changes(RenewalStep.REPLACE);
+        assertThat(changes).hasSize(3);
+        assertThat(changes.get(1).content().sha256()).isEqualTo(file("", authority).sha256());
+
+        more = "--initial-cluster a=x,b=x,c=x,d=x,e=x";
+        assertThat(problems(false)).contains("the play has 2 of 5");
+    }
+
+    @Test
+    void an_expired_ca_counts_until_the_member_has_restarted() throws Exception {
+        trusted = next.certificate();
+        MemberTlsFiles replaced = member("a", good(next, "a")).now();
+        assertThat(replaced.expiredCaOptions()).isEmpty();
+        assertThat(
+                        new MemberTlsFiles(
+                                        "a",
+                                        replaced.member(),
+                                        replaced.files(),
+                                        Map.of(
+                                                "peer-trusted-ca-file",
+                                                file("", old.expiredCertificate()).certificates()))
+                                .expiredCaOptions())
+                .containsExactly("peer-trusted-ca-file");
+    }
+
+    @Test
+    void an_expired_ca_that_is_left_in_a_bundle_causes_no_outage() throws Exception {
+        trusted += new TestAuthority("older").expiredCertificate();
+        Files.writeString(folder.resolve("ca.pem"), next.certificate());
+        give("a", good(next, "a"));
+        give("b", good(next, "b"));
+        assertThat(renewal(false).step()).isEqualTo(RenewalStep.TRUST);
     }
 
     private String problems(boolean drop) throws Exception {

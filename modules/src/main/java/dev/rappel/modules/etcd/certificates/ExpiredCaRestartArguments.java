@@ -1,0 +1,21 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Arguments of {@code etcd.expired_ca_restart}. */
+public record ExpiredCaRestartArguments(
+        @Doc("The systemd unit of the member.")
+                @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
+                @DefaultValue("etcd")
+                @ExampleValue("etcd-main")
+                String unit,
+        @Doc("How long the member may take to stop, and again to start.")
+                @DefaultFromVariable("etcd_start_deadline")
+                @ExampleValue("10m")
+                Optional<Duration> deadline) {}

@@ -1,0 +1,82 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.host.PeerHandshake;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.tls.PemReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Presents a member's new peer certificate to its running peers, from its own host, before it is
+ * installed. Only they know which source address they see, and what their CRL revokes.
+ */
+final class NewCertificateTrial {
+    private static final long MAX_KEY_BYTES = 1 << 20;
+
+    private NewCertificateTrial() {}
+
+    /** The first refusal that the present certificate does not get as well. */
+    static Optional<ClusterProblem> problem(
+            HostAccess host, RenewedMember member, List<RenewedMember> all)
+            throws Failure, InterruptedException {
+        String prefix =
+                member.now().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
+        Optional<PemReader> given = member.given(prefix + "cert-file");
+        Optional<HostFile> keyFile = member.now().file(prefix + "key-file");
+        if (given.isEmpty() || keyFile.isEmpty()) {
+            return Optional.empty();
+        }
+        String keyPath = keyFile.get().path();
+        PemReader presentKey =
+                new PemReader(
+                        keyPath, host.read(keyPath, MAX_KEY_BYTES).orElseGet(() -> new byte[0]));
+        PeerHandshake renewed =
+                new PeerHandshake(
+                        given.get().certificates(),
+                        member.given(prefix + "key-file").orElse(presentKey).privateKey(),
+                        List.of());
+        for (RenewedMember other : all) {
+            if (other.now().host().equals(member.now().host())) {
+                continue;
+            }
+            ListedMember peer = advertised(other.now());
+            Optional<PeerHandshake.Refusal> refusal = renewed.with(host, peer);
+            if (refusal.isPresent()
+                    && !refusal.equals(
+                            new PeerHandshake(
+                                            member.now()
+                                                    .file(prefix + "cert-file")
+                                                    .orElseThrow()
+                                                    .certificates(),
+                                            presentKey.privateKey(),
+                                            List.of())
+                                    .with(host, peer))) {
+                return Optional.of(
+                        new ClusterProblem(
+                                host.name(),
+                                "%s refuses %s (%s)"
+                                        .formatted(
+                                                peer.name(),
+                                                given.get().name(),
+                                                refusal.get().why()),
+                                "issue one whose subjectAltName includes the host's source address, which `ip route get PEER` shows, and that is not revoked"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** From the options, because the member list cannot be read once certificates have expired. */
+    private static ListedMember advertised(MemberTlsFiles member) {
+        List<String> urls =
+                Stream.of(member.option("initial-advertise-peer-urls").orElse("").split(",", -1))
+                        .map(String::strip)
+                        .filter(url -> url.matches("https://[^$%]+") && !Endpoint.isLocalUrl(url))
+                        .toList();
+        return new ListedMember(0, member.host(), urls, List.of(), false);
+    }
+}
