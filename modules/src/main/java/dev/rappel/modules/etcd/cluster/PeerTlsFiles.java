@@ -2,7 +2,9 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The files with which a running member calls its peers.
@@ -24,5 +26,20 @@ public record PeerTlsFiles(String certificate, String key, Optional<String> trus
                                                 certificate,
                                                 key,
                                                 options.path("peer-trusted-ca-file"))));
+    }
+
+    /** Whether a peer certificate file has changed since the member was started. */
+    public static boolean isCertificateNewerThanProcess(HostAccess host, String unit)
+            throws Failure, InterruptedException {
+        RunningMemberOptions options = RunningMemberOptions.of(host, unit);
+        String startTicks = options.process().substring(options.process().indexOf(' ') + 1);
+        Stream<String> files =
+                Stream.of("peer-cert-file", "peer-client-cert-file")
+                        .flatMap(option -> options.path(option).stream());
+        return host.run(
+                        ScriptFactory.reading(
+                                ScriptFactory.text(PeerTlsFiles.class, "newer.sh"),
+                                Stream.concat(Stream.of(startTicks), files).toArray(String[]::new)))
+                .ok();
     }
 }

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An etcd member that is about to be interrupted.
@@ -48,7 +49,7 @@ record GuardedMember(
         Optional<MemberStatus> status,
         Optional<String> refusal,
         Optional<Long> cluster,
-        AtomicReference<Optional<PeerConnections>> peers)
+        AtomicReference<@Nullable PeerConnections> peers)
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -92,7 +93,7 @@ record GuardedMember(
                             state.answered().stream()
                                     .map(answered -> answered.status().cluster())
                                     .findFirst(),
-                            new AtomicReference<>(Optional.empty()));
+                            new AtomicReference<>());
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
                 return Optional.of(found);
@@ -200,11 +201,11 @@ record GuardedMember(
     private ClusterState survey(HostAccess host, Purpose purpose)
             throws Failure, InterruptedException {
         ClusterState state = ClusterSurvey.of(host, connections);
-        if (purpose != Purpose.ACT || peers.get().isPresent() || !state.hasQuorum()) {
+        if (purpose != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
             return state;
         }
         Countdown fresh = new Countdown(MAX_STATE_AGE);
-        peers.set(Optional.of(PeerConnections.working(host, connections, state)));
+        peers.set(PeerConnections.beforeRestart(host, connections, state));
         return fresh.isOver() ? ClusterSurvey.of(host, connections) : state;
     }
 
@@ -314,8 +315,9 @@ record GuardedMember(
                             ? whyNotServing(host)
                             : Optional.of(unit + " is starting or stopping");
             if (problem.isEmpty()) {
-                if (peers.get().isPresent()) {
-                    peers.get().get().verify(host, settings.quorumTimeout());
+                PeerConnections before = peers.get();
+                if (before != null) {
+                    before.verify(host, settings.quorumTimeout());
                 }
                 return true;
             }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,8 +39,9 @@ public final class PeerConnections {
 
     /**
      * @param problem empty if the connection works
+     * @param refusedMember the member whose certificate was refused, if that is the problem
      */
-    private record Outcome(Link link, Optional<String> problem) {}
+    private record Outcome(Link link, Optional<String> problem, Optional<Long> refusedMember) {}
 
     /** Queries the cluster. */
     @FunctionalInterface
@@ -91,6 +93,35 @@ public final class PeerConnections {
                 state,
                 all.probe(host, all.links).stream()
                         .filter(outcome -> outcome.problem().isEmpty())
+                        .map(Outcome::link)
+                        .toList());
+    }
+
+    /**
+     * Like {@link #working}, plus those that fail only on a certificate that the member got after
+     * its start. Their established connections still work, and the restart would end them.
+     */
+    public static PeerConnections beforeRestart(
+            HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        PeerConnections all = all(host, connections, state);
+        List<Outcome> outcomes = all.probe(host, all.links);
+        Optional<Long> self = state.on(host.name()).map(report -> report.status().id());
+        Predicate<Outcome> ownCertificate =
+                outcome ->
+                        outcome.link().from() != outcome.link().to()
+                                && outcome.refusedMember().equals(self);
+        boolean replaced =
+                outcomes.stream().anyMatch(ownCertificate)
+                        && PeerTlsFiles.isCertificateNewerThanProcess(
+                                host, connections.of(host).unit());
+        return new PeerConnections(
+                connections,
+                state,
+                outcomes.stream()
+                        .filter(outcome ->
+                                outcome.problem().isEmpty()
+                                        || (replaced && ownCertificate.test(outcome)))
                         .map(Outcome::link)
                         .toList());
     }
@@ -187,20 +218,27 @@ public final class PeerConnections {
     private Optional<Outcome> probeLink(HostAccess caller, Link link, TlsSettings tls)
             throws Failure, InterruptedException {
         Optional<String> problem = Optional.empty();
+        Optional<Long> refused = Optional.empty();
         for (String url : peerUrls(state, link.to())) {
             switch (PeerProbe.run(caller, Endpoint.Url.parse(url), tls)) {
                 case PeerProbe.Accepted _ -> {
-                    return Optional.of(new Outcome(link, Optional.empty()));
+                    return Optional.of(new Outcome(link, Optional.empty(), Optional.empty()));
                 }
                 case PeerProbe.Forbidden _ -> {
                     return Optional.empty();
                 }
-                case PeerProbe.Refused(PeerHandshake.Refusal refusal) ->
-                        problem = Optional.of(refusal.why());
+                case PeerProbe.Refused(PeerHandshake.Refusal refusal) -> {
+                    problem = Optional.of(refusal.why());
+                    refused =
+                            Optional.of(
+                                    refusal.who() == PeerHandshake.Refused.THIS_ONE
+                                            ? link.from()
+                                            : link.to());
+                }
                 case PeerProbe.NoAnswer(String why) -> problem = Optional.of(why);
             }
         }
-        return Optional.of(new Outcome(link, problem));
+        return Optional.of(new Outcome(link, problem, refused));
     }
 
     private static TlsSettings load(HostAccess host, PeerTlsFiles files)
