@@ -9,6 +9,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.process.LocalCommand;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,6 +64,25 @@ final class MemberReturnIT {
                 .containsEntry("etcd2", before.get("etcd2"))
                 .containsEntry("etcd3", before.get("etcd3"));
         assertThat(on(roll, "cat /etc/etcd.env")).doesNotContain("CRL");
+
+        // etcd2's certificate, which the peers refuse from etcd1's address even before the restart.
+        Path foreign =
+                roll.written(
+                        "foreign.yml",
+                        """
+                        - hosts: etcd1
+                          become: true
+                          tasks:
+                            - copy: {src: peer.pem, dest: /etc/etcd/pki/peer.pem}
+                            - copy: {src: peer-key.pem, dest: /etc/etcd/pki/peer-key.pem}
+                            - systemd: {name: etcd, state: restarted}
+                        """);
+        for (String file : List.of("peer.pem", "peer-key.pem")) {
+            roll.written(file, roll.host("etcd2").exec("cat /etc/etcd/pki/" + file).out());
+        }
+        String certificate = on(roll, "cat /etc/etcd/pki/peer.pem");
+        assertThat(run(roll, 3, foreign, "-e", "etcd_quorum_timeout=2s")).contains("etcd1 → etcd2");
+        assertThat(on(roll, "cat /etc/etcd/pki/peer.pem")).isEqualTo(certificate);
     }
 
     @Test
