@@ -57,7 +57,7 @@ final class MemberReturnIT {
                             - systemd: {name: etcd, state: restarted}
                         """);
 
-        assertThat(run(roll, 3, playbook, "-e", "etcd_quorum_timeout=2s"))
+        assertThat(run(roll, 8, playbook, "-e", "etcd_quorum_timeout=2s"))
                 .contains("etcd2 → etcd1", "etcd3 → etcd1");
 
         assertThat(roll.processes())
@@ -81,7 +81,7 @@ final class MemberReturnIT {
             roll.written(file, roll.host("etcd2").exec("cat /etc/etcd/pki/" + file).out());
         }
         String certificate = on(roll, "cat /etc/etcd/pki/peer.pem");
-        assertThat(run(roll, 3, foreign, "-e", "etcd_quorum_timeout=2s")).contains("etcd1 → etcd2");
+        assertThat(run(roll, 8, foreign, "-e", "etcd_quorum_timeout=2s")).contains("etcd1 → etcd2");
         assertThat(on(roll, "cat /etc/etcd/pki/peer.pem")).isEqualTo(certificate);
     }
 

@@ -149,6 +149,19 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<RebootArguments> call, Act act)
             throws Failure, InterruptedException {
+        return act(host, call, act, _ -> {});
+    }
+
+    /** Runs repeatedly while the services of a rebooted host start; a failure ends the wait. */
+    @FunctionalInterface
+    public interface StartupCheck {
+        void check(HostAccess host) throws Failure, InterruptedException;
+    }
+
+    /** Performs an act, with a check for a service that will never come up. */
+    public Value.Fields act(
+            HostAccess host, ModuleCall<RebootArguments> call, Act act, StartupCheck startup)
+            throws Failure, InterruptedException {
         RebootArguments args = call.args();
         if (act.kind() == Act.Kind.CHECK) {
             StepRunner.run(host, "users were not told", act.steps());
@@ -165,7 +178,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                 throw failure;
             }
         }
-        watch.awaitBoot();
+        watch.awaitBoot(startup);
         host.pause(Duration.ofSeconds(args.postRebootDelay()));
         if (args.testCommand().isPresent()) {
             watch.awaitSuccess(args.testCommand().get());

@@ -44,7 +44,7 @@ final class RebootWatch {
     }
 
     /** Waits until the host has a new boot, and in it runs all that ran before. */
-    void awaitBoot() throws Failure, InterruptedException {
+    void awaitBoot(RebootModule.StartupCheck startup) throws Failure, InterruptedException {
         String seen = "it is going down";
         while (elapsed().compareTo(given) < 0) {
             pause("rebooting", seen);
@@ -68,6 +68,13 @@ final class RebootWatch {
             SequencedMap<String, String> missing = now.missing(before);
             if (now.isStarting() || missing.containsValue("activating")) {
                 seen = "it has booted, and its services are starting";
+                try {
+                    startup.check(host);
+                } catch (Failure failure) {
+                    if (failure.kind() != Failure.Kind.UNREACHABLE) {
+                        throw failure;
+                    }
+                }
             } else if (missing.isEmpty()) {
                 return;
             } else {
