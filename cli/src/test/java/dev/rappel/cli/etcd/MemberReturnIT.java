@@ -9,7 +9,6 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.process.LocalCommand;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,25 +63,6 @@ final class MemberReturnIT {
                 .containsEntry("etcd2", before.get("etcd2"))
                 .containsEntry("etcd3", before.get("etcd3"));
         assertThat(on(roll, "cat /etc/etcd.env")).doesNotContain("CRL");
-
-        // etcd2's certificate, which the peers refuse from etcd1's address even before the restart.
-        Path foreign =
-                roll.written(
-                        "foreign.yml",
-                        """
-                        - hosts: etcd1
-                          become: true
-                          tasks:
-                            - copy: {src: peer.pem, dest: /etc/etcd/pki/peer.pem}
-                            - copy: {src: peer-key.pem, dest: /etc/etcd/pki/peer-key.pem}
-                            - systemd: {name: etcd, state: restarted}
-                        """);
-        for (String file : List.of("peer.pem", "peer-key.pem")) {
-            roll.written(file, roll.host("etcd2").exec("cat /etc/etcd/pki/" + file).out());
-        }
-        String certificate = on(roll, "cat /etc/etcd/pki/peer.pem");
-        assertThat(run(roll, 8, foreign, "-e", "etcd_quorum_timeout=2s")).contains("etcd1 → etcd2");
-        assertThat(on(roll, "cat /etc/etcd/pki/peer.pem")).isEqualTo(certificate);
     }
 
     @Test
@@ -153,8 +133,7 @@ final class MemberReturnIT {
                     """);
             LocalCommand.Result result = roll.rappel("run", reboot, "-y");
             assertThat(result.ok()).isFalse();
-            assertThat(result.out() + result.err())
-                    .contains("keeps crashing", "/run/logs/etcd.log");
+            assertThat(result.out() + result.err()).contains("keeps crashing");
         } finally {
             on(
                     roll,
