@@ -19,6 +19,7 @@ import dev.rappel.modules.etcd.host.HostProblem;
 import dev.rappel.modules.etcd.host.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
 import dev.rappel.modules.etcd.host.PackagedProgram;
+import dev.rappel.modules.etcd.host.RevocationListCheck;
 import dev.rappel.modules.etcd.host.StartupFilesCheck;
 import dev.rappel.modules.etcd.host.StartupPlacesCheck;
 import dev.rappel.modules.etcd.host.V2KeysCheck;
@@ -124,6 +125,7 @@ record PreflightContext(
             List<HostProblem> files =
                     new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
             files.addAll(StartupPlacesCheck.findings(host, member));
+            files.addAll(RevocationListCheck.findings(host, member, to));
             V2KeysCheck.problem(host, member, to).ifPresent(files::add);
             return new HostReport(
                     host.name(),
