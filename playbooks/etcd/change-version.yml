@@ -15,7 +15,7 @@
     etcd_allow_packaged: false # true: programs of packages that are not held are replaced too
     etcd_any_patch: false # true: also patches that are known to harm such a step; to try things out
   if_stopped: |-
-    no member was restarted for this step; to go on: run this playbook again; if a downgrade is enabled by now, to
+    no member was restarted by this; to go on: run this playbook again; if a downgrade is enabled by now, to
     give it up: {{etcd_way_back}}, with the same inventory
   tasks:
     - name: The version to go to is a {{etcd_to}}
