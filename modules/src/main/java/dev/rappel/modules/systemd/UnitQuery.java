@@ -1,7 +1,5 @@
 package dev.rappel.modules.systemd;
 
-import dev.rappel.modules.ScriptFactory;
-
 /**
  * The script that reads the state of a unit. Each program that is started costs a millisecond or
  * two on every host and for every task, so what a shell can do itself it does.
@@ -24,7 +22,7 @@ final class UnitQuery {
      * hash.
      */
     static final String COMMON =
-            ScriptFactory.text(UnitQuery.class, "/dev/rappel/modules/etcd/host/unread.sh")
+            UnreadUnitFiles.SCRIPT
                     + """
                     u=$1
                     note=/run/rappel/units/$u

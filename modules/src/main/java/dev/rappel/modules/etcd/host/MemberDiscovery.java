@@ -16,6 +16,7 @@ import dev.rappel.modules.etcd.host.DiscoveredMember.Role;
 import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.UnreadUnitFiles;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class MemberDiscovery {
                         DependentUnits.SCRIPT
                                 + EtcdProcessScript.SCRIPT
                                 + text("pod.sh")
-                                + text("unread.sh")
+                                + UnreadUnitFiles.SCRIPT
                                 + text("discover.sh"),
                         DEADLINE,
                         new Value.Text(fullName(unit)),

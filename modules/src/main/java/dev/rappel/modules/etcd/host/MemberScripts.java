@@ -9,6 +9,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.UnreadUnitFiles;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,9 +31,7 @@ public final class MemberScripts {
      */
     public static Step start(Duration deadline, String... parameters) {
         return script(
-                DependentUnits.SCRIPT
-                        + MemberDiscovery.text("unread.sh")
-                        + MemberDiscovery.text("start.sh"),
+                DependentUnits.SCRIPT + UnreadUnitFiles.SCRIPT + MemberDiscovery.text("start.sh"),
                 deadline,
                 parameters);
     }
