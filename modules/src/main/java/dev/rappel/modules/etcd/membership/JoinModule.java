@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
 import dev.rappel.modules.etcd.host.MemberRestartModule;
 import dev.rappel.modules.etcd.host.MemberTimeouts;
+import dev.rappel.modules.etcd.host.PeerConnections;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.io.IOException;
@@ -193,11 +194,18 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                     start.start(
                             host, JoinArguments.start(call, data, MemberTimeouts.toStart(member)));
                 }
-                case JoinStep.Promote(List<String> urls) ->
-                        change.until(
-                                list -> learner(list, urls).isEmpty(),
-                                call.args().timeout(),
-                                member -> promote(member, urls));
+                case JoinStep.Promote(List<String> urls) -> {
+                    // A learner that can only dial out catches up too, but must not get a vote.
+                    PeerConnections.all(
+                                    host,
+                                    connections(call),
+                                    ClusterQuery.at(host, connections(call)))
+                            .verify(host, call.args().deadline().orElse(PATIENCE));
+                    change.until(
+                            list -> learner(list, urls).isEmpty(),
+                            call.args().timeout(),
+                            member -> promote(member, urls));
+                }
             }
         }
         return ModuleCall.nothing();
