@@ -1,9 +1,9 @@
 package dev.rappel.engine.report;
 
-import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.TerminalCapabilities.Ink;
+import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;

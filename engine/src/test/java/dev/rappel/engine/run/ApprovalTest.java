@@ -1,7 +1,7 @@
 package dev.rappel.engine.run;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.plan.Plan;
@@ -9,10 +9,10 @@ import dev.rappel.engine.plan.PlanDifference;
 import dev.rappel.engine.plan.PlanJson;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
-import java.util.concurrent.CancellationException;
-import java.util.function.BiFunction;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd;
 
-import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.RollbackAdvisor;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
