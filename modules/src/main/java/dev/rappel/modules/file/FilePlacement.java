@@ -98,12 +98,12 @@ record FilePlacement(
     private Map<String, String> details(PathEntry before, PathEntry.Owned after) {
         Map<String, String> details = new HashMap<>();
         boolean hashed = !isSecret(before) && !isWanted(before);
-        details.put("rights", FileOwnership.summary(after));
+        details.put("permissions", FileOwnership.summary(after));
         if (hashed) {
             details.put("sha256", content.sha256());
         }
         if (before instanceof PathEntry.Plain plain) {
-            details.put("rights_before", FileOwnership.summary(plain.owned()));
+            details.put("permissions_before", FileOwnership.summary(plain.owned()));
             if (hashed && difference(before).isEmpty()) {
                 details.put("sha256_before", plain.sha256().orElse(""));
             }

@@ -219,7 +219,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                         summary(state.at()),
                                         "target",
                                         target,
-                                        "rights",
+                                        "permissions",
                                         FileOwnership.summary(then))),
                 state.at(new PathEntry.Link(then, target)));
     }
@@ -270,9 +270,9 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                         .having(effects)
                         .detailing(
                                 Map.of(
-                                        "rights_before",
+                                        "permissions_before",
                                         FileOwnership.summary(now),
-                                        "rights",
+                                        "permissions",
                                         FileOwnership.summary(then),
                                         "recursive",
                                         Boolean.toString(!state.within().isEmpty()))),
