@@ -290,7 +290,8 @@ class SystemdIT {
                         Map.of("10-word.conf", "[Service]\nEnvironment=WORD=dropped\n"),
                         List.of());
         var round = Rounds.run(root, module, ModuleCall.of(wanted));
-        assertThat(words(round.acts())).containsExactly("CREATE new", "INTERRUPT restart");
+        assertThat(words(round.acts()))
+                .containsExactly("CREATE new, 0644, root:root", "INTERRUPT restart");
         assertThat(out("cat /run/drop.word")).isEqualTo("dropped");
         settled(wanted);
         Rounds.undo(root, round.undo());
