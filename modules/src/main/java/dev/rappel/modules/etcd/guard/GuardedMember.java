@@ -215,6 +215,13 @@ record GuardedMember(
         if (self.filter(MemberStatus::learner).isPresent()) {
             return new GuardVerdict.Allowed(new ResultBuilder().put("learner", true).fields());
         }
+        if (refusal.isPresent()) {
+            return QuorumRules.judgeBlind(
+                    PeerCensus.take(host, connections),
+                    situation,
+                    refusal.get(),
+                    QuorumRules.remedy(MemberReason.LOGIN_NEEDED));
+        }
         if (state.listed().isEmpty()) {
             Problem problem = Problem.of(state, host);
             if (self.isPresent() && NOT_SERVING.contains(problem.reason())) {
