@@ -24,6 +24,7 @@ import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -118,6 +119,9 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
                                 member.unit(),
                                 "stop" + MemberRestartModule.dependents(member),
                                 stop.get())
+                        // The script's parameters describe the process, which may not run yet in
+                        // the plan.
+                        .detailing(Map.of("action", "stop"))
                         .declaring(
                                 List.of(
                                         new Disruption(
