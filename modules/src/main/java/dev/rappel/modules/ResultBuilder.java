@@ -3,6 +3,7 @@ package dev.rappel.modules;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 
 /** Gathers the fields of what a task gives. */
@@ -24,6 +25,10 @@ public final class ResultBuilder {
 
     public ResultBuilder put(String name, boolean truth) {
         return put(name, new Value.Bool(truth));
+    }
+
+    public ResultBuilder put(String name, List<String> texts) {
+        return put(name, new Value.Items(texts.stream().<Value>map(Value.Text::new).toList()));
     }
 
     /** A time as a number of seconds, to the millisecond. */

@@ -100,6 +100,11 @@ public record Act(
         return effects.contains(Approval.FOLLOWS_ROLE);
     }
 
+    /** Whether it declares a {@link ServiceStart}. */
+    public boolean startsService() {
+        return effects(ServiceStart.class).findAny().isPresent();
+    }
+
     /** Its effects of one type, in their order. */
     public <E extends Effect> Stream<E> effects(Class<E> type) {
         return effects.stream().filter(type::isInstance).map(type::cast);

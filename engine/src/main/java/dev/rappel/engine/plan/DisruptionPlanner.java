@@ -199,7 +199,7 @@ final class DisruptionPlanner {
             }
             return calls.getOrDefault(host, List.of()).stream()
                             .flatMap(call -> call.acts().stream())
-                            .anyMatch(act -> act.effects(ServiceStart.class).findAny().isPresent())
+                            .anyMatch(Act::startsService)
                     ? 0
                     : 1;
         }

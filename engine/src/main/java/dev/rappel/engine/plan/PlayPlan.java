@@ -1,6 +1,6 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.Act;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,6 @@ public record PlayPlan(
 
     private static boolean starts(PlannedOutcome outcome) {
         return outcome instanceof PlannedOutcome.Acts planned
-                && planned.acts().stream()
-                        .anyMatch(act -> act.effects(ServiceStart.class).findAny().isPresent());
+                && planned.acts().stream().anyMatch(Act::startsService);
     }
 }

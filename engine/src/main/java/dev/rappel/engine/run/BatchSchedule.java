@@ -58,7 +58,7 @@ final class BatchSchedule {
                     hosts.stream()
                             .filter(host -> progress.getOrDefault(host, 0) == number)
                             .toList();
-            interruptions.admit(due.size() == 1 ? due : List.of());
+            interruptions.admit(List.of());
             Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runTask(due, task);
             if (failures.isEmpty() && !deferred.isEmpty()) {
                 failures = startStoppedMembers();

@@ -2,7 +2,6 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
-import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.ActSignature;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -213,8 +212,7 @@ final class PlannedActs {
     }
 
     private static boolean controlsService(Act act) {
-        return act.kind() == Act.Kind.INTERRUPT
-                || act.effects(ServiceStart.class).findAny().isPresent();
+        return act.kind() == Act.Kind.INTERRUPT || act.startsService();
     }
 
     private boolean isInThisPlay(StartedChange change) {

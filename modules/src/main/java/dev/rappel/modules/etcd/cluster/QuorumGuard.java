@@ -155,8 +155,8 @@ public final class QuorumGuard {
         return new ResultBuilder()
                 .put("voters", voters)
                 .put("needed", needed)
-                .put("well", texts(well))
-                .put("not_well", texts(unwell))
+                .put("well", well)
+                .put("not_well", unwell)
                 .put("leader", state.leader().map(MemberReport::host).orElse("not known"))
                 .put(
                         "term",
@@ -165,9 +165,5 @@ public final class QuorumGuard {
                                 .max()
                                 .orElse(0))
                 .fields();
-    }
-
-    private static Value.Items texts(List<String> texts) {
-        return new Value.Items(texts.stream().<Value>map(Value.Text::new).toList());
     }
 }

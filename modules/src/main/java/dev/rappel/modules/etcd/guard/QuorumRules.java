@@ -48,8 +48,8 @@ final class QuorumRules {
                 new ResultBuilder()
                         .put("voters", voters.size())
                         .put("needed", needed)
-                        .put("healthy_peers", texts(healthy))
-                        .put("unhealthy_peers", texts(unhealthy))
+                        .put("healthy_peers", healthy)
+                        .put("unhealthy_peers", unhealthy)
                         .fields();
         boolean votes =
                 self.isEmpty() || voters.stream().anyMatch(voter -> voter.id() == self.get());
@@ -107,7 +107,7 @@ final class QuorumRules {
         Value.Fields seen =
                 new ResultBuilder()
                         .put("queried", false)
-                        .put("active_peers", texts(peers.active()))
+                        .put("active_peers", peers.active())
                         .fields();
         String cannotQuery = "the guard cannot query etcd (" + cause + ")";
         List<String> missing =
@@ -166,9 +166,5 @@ final class QuorumRules {
 
     private static String list(String label, List<String> names) {
         return names.isEmpty() ? "" : label + String.join(", ", names);
-    }
-
-    private static Value texts(List<String> texts) {
-        return new Value.Items(texts.stream().<Value>map(Value.Text::new).toList());
     }
 }
