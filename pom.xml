@@ -12,11 +12,13 @@
   <description>A playbook engine that changes clusters of hosts over SSH, one host at a time, and never loses a quorum.</description>
 
   <modules>
+    <module>testkit</module>
     <module>engine</module>
     <module>modules</module>
     <module>lab</module>
     <module>cli</module>
     <module>dist</module>
+    <module>e2e</module>
     <module>bench</module>
   </modules>
 
@@ -26,10 +28,14 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Two clean builds give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Tests with this JUnit tag are left out; -DexcludedTags= runs all. -->
-    <excludedTags>slow</excludedTags>
-    <!-- -DskipTests leaves out the integration tests too, -DskipITs them alone. -->
+    <!-- The integration tests to run, as a JUnit tag expression; see "Tests" in docs/developing.md. -->
+    <tags>smoke</tags>
+    <unit.excludedTags>jazzer,slow</unit.excludedTags>
+    <test.timeout>15m</test.timeout>
+    <e2e.forks>1</e2e.forks>
+    <!-- -DskipTests skips all tests, -DskipUTs the unit tests, -DskipITs the integration tests. -->
     <skipTests>false</skipTests>
+    <skipUTs>${skipTests}</skipUTs>
     <skipITs>${skipTests}</skipITs>
 
     <archunit.version>1.5.0</archunit.version>
@@ -152,6 +158,11 @@
       <dependency>
         <groupId>dev.rappel</groupId>
         <artifactId>rappel-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
+        <artifactId>rappel-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -346,7 +357,10 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto --enable-native-access=ALL-UNNAMED</argLine>
-            <excludedGroups>${excludedTags}</excludedGroups>
+            <skipTests>${skipUTs}</skipTests>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <environmentVariables>
               <!-- Without a locale Java cannot open a file whose name is not ASCII; the launcher sees to it likewise. -->
@@ -357,7 +371,7 @@
             <execution>
               <id>default-test</id>
               <configuration>
-                <excludedGroups>jazzer,${excludedTags}</excludedGroups>
+                <excludedGroups>${unit.excludedTags}</excludedGroups>
               </configuration>
             </execution>
             <!-- Fuzz tests replay what the fuzzer kept. In a JVM of their own: its instrumentation slows
@@ -380,7 +394,10 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto --enable-native-access=ALL-UNNAMED</argLine>
-            <excludedGroups>${excludedTags}</excludedGroups>
+            <groups>${tags}</groups>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <environmentVariables>
               <!-- Ryuk's image cannot be pulled without a registry; every test removes what it made. -->
@@ -465,6 +482,21 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <tags>!slow</tags>
+        <e2e.forks>2</e2e.forks>
+      </properties>
+    </profile>
+    <profile>
+      <id>slow</id>
+      <properties>
+        <tags>slow</tags>
+        <unit.excludedTags>jazzer</unit.excludedTags>
+        <test.timeout>3h</test.timeout>
+      </properties>
+    </profile>
     <!-- The formatter runs inside Maven's own JVM and needs 25 there; ./mvnw sees to it. -->
     <profile>
       <id>format</id>

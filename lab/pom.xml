@@ -55,5 +55,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

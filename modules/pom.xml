@@ -34,5 +34,10 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

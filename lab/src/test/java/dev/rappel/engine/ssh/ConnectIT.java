@@ -15,6 +15,7 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,12 +33,15 @@ import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections to hosts with a real sshd, and what is said when there is none to be had. */
+@LabTest
+@Tag("ssh")
 final class ConnectIT {
     private static final String LAB = "ssh1-connect";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

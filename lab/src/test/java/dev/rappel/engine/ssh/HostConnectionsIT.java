@@ -21,6 +21,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabTest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,12 +42,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Work on hosts that are as odd as hosts in the field, and on connections that break. */
+@LabTest
+@Tag("ssh")
 final class HostConnectionsIT {
     private static final String LAB = "links-it";
     private static final String PASSWORD = "it's a $ecret\\";

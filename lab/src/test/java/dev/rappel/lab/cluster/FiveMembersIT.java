@@ -3,11 +3,14 @@ package dev.rappel.lab.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The largest cluster that the lab makes, on six hosts. */
+@LabTest
+@Tag("lab")
 @Tag("slow")
 final class FiveMembersIT {
     @Test

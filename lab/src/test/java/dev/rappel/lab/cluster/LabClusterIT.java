@@ -8,17 +8,21 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters of several members, and what can be done with one. */
+@LabTest
+@Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LabClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -8,6 +8,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.StandIn34;
+import dev.rappel.testkit.LabTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * a WAL directory of its own and {@code Restart=} change from one to the next, so that each occurs
  * with each minor and with each style.
  */
+@LabTest
+@Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StylesIT {
     private static final List<String> MINORS = List.of("3.4", "3.5", "3.6", "3.7");

@@ -7,15 +7,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each fault is felt, is found, and is gone when it is undone. */
+@LabTest
+@Tag("lab")
 final class HostFaultsIT {
     private static final String LAB = "faults-it";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

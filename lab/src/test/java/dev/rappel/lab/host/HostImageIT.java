@@ -9,12 +9,14 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
@@ -22,6 +24,8 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
 
 /** The image without the lab around it. */
+@LabTest
+@Tag("lab")
 final class HostImageIT {
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();
 

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every oddity that a host can be asked to have is felt over a real SSH login. */
+@LabTest
+@Tag("lab")
 final class HostOptionsIT {
     private static final String LAB = "options-it";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

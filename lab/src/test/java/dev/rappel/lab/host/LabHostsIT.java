@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,10 +16,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Labs of hosts on a real Docker, from up to down. */
+@LabTest
+@Tag("lab")
 final class LabHostsIT {
     private static final String LAB = "hosts-it";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

@@ -3,16 +3,20 @@ package dev.rappel.lab.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host gets dirty in the ways in which tests make it dirty, and is clean again. */
+@LabTest
+@Tag("lab")
 final class ResetIT {
     private static final String LAB = "reset-it";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

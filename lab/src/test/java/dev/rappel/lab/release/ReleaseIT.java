@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real releases, and what makes them where no download is to be had. */
+@Tag("lab")
 final class ReleaseIT {
     @TempDir Path temp;
 

@@ -30,10 +30,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** A real cluster, watched while its members go away one after the other. */
+@Tag("modules")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class AvailabilityIT {
     /** Takes a member's data, and starts it as the only one of a new cluster. */

@@ -38,11 +38,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /** Three members of 3.7 with TLS and SEC1 keys, looked at over SSH. */
+@Tag("modules")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class EtcdClusterIT {
     /** Its address for clients comes first, then its other flags. */

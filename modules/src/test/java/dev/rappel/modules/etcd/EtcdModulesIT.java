@@ -43,11 +43,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each module on a real cluster of 3.7: seen, changed, seen to be right. */
+@Tag("modules")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class EtcdModulesIT {
     private static TestCluster cluster;

@@ -24,6 +24,7 @@ import dev.rappel.modules.Rounds;
 import dev.rappel.modules.command.CommandArguments;
 import dev.rappel.modules.command.CommandModule;
 import dev.rappel.modules.command.CommandOptions;
+import dev.rappel.testkit.LabTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Each module on a real host with a German locale and a /tmp that executes nothing: seen, changed,
  * seen to be right, put back.
  */
+@LabTest
+@Tag("modules")
 class FilesIT {
     private static final String LAB = "files-it";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

@@ -22,6 +22,7 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheFolder;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.modules.Rounds;
+import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -33,10 +34,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ports, files and a TLS server behind a real sshd, over the engine's own connection. */
+@LabTest
+@Tag("modules")
 class ProbesIT {
     private static final String LAB = "probes-it";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

@@ -30,6 +30,7 @@ import dev.rappel.modules.Rounds;
 import dev.rappel.modules.file.CopyArguments;
 import dev.rappel.modules.file.CopyModule;
 import dev.rappel.modules.file.FileDestinationArguments;
+import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Units of a real systemd, over the engine's own connection, with a German locale. */
+@LabTest
+@Tag("modules")
 class SystemdIT {
     private static final String LAB = "systemd-it";
     private static final CacheFolder CACHE = CacheFolder.ofThisUser();

@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every option of every minor, translated, as the real programs read it. */
+@Tag("modules")
 final class OracleIT {
     private static final ProgressListener QUIET =
             what ->

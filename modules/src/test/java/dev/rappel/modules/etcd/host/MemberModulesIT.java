@@ -38,6 +38,7 @@ import dev.rappel.modules.Rounds;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -46,12 +47,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A real member in each style: read, rewritten, restarted, broken and put back. */
+@LabTest
+@Tag("modules")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MemberModulesIT {
     private static final String LAB = "it-etcdconf";

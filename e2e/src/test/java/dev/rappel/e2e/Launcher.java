@@ -1,0 +1,27 @@
+package dev.rappel.e2e;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.process.LocalCommand;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The {@code bin/rappel} that the build has produced, with the shipped jar and Java runtime. */
+public final class Launcher {
+    private static final Path PATH =
+            Path.of(System.getProperty("rappel.launcher", "../dist/target/image/bin/rappel"))
+                    .toAbsolutePath()
+                    .normalize();
+
+    private Launcher() {}
+
+    public static List<String> commandLine(String... arguments) {
+        return Stream.concat(Stream.of(PATH.toString()), Stream.of(arguments)).toList();
+    }
+
+    public static LocalCommand.Result run(String... arguments)
+            throws Failure, InterruptedException {
+        return LocalCommand.of(commandLine(arguments)).within(Duration.ofMinutes(10)).run();
+    }
+}

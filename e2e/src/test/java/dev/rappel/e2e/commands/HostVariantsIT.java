@@ -1,0 +1,165 @@
+package dev.rappel.e2e.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The real dnf and zypper, locales, and ownership of new files, on one host. */
+@LabTest
+@Tag("commands")
+@Tag("slow")
+final class HostVariantsIT {
+    private static final String HOST = "host1";
+    private static final String FAILING_TASK = "command: 'false'";
+
+    @TempDir private static Path directory;
+    private static Site site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = Site.up("it-variants", 1, directory);
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        if (site != null) {
+            site.down();
+        }
+    }
+
+    private static String exec(String script, String... arguments) throws Exception {
+        LocalCommand.Result result =
+                site.host(HOST).script(script, arguments).within(Duration.ofMinutes(10)).run();
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+        return result.out();
+    }
+
+    private static void usePackageTool(String tool) throws Exception {
+        exec(Files.readString(Path.of("src/test/resources/rpm-host.sh")), tool);
+    }
+
+    private static String run(int status, String... tasks) throws Exception {
+        site.write(
+                "play.yml",
+                "- hosts: all\n  become: true\n  tasks:\n    - "
+                        + String.join("\n    - ", tasks)
+                        + "\n");
+        LocalCommand.Result result =
+                site.rappel("run", "--yes", "play.yml", "-i", "hosts.yml").run();
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
+        return result.out();
+    }
+
+    private static List<String> versions(String name) throws Exception {
+        return exec("rpm -qa --qf '%{VERSION}\\n' \"$1\"", name).lines().sorted().toList();
+    }
+
+    @Test
+    void a_fourth_kernel_replaces_the_oldest_and_a_rollback_keeps_the_others() throws Exception {
+        usePackageTool("dnf");
+        exec(
+                """
+                set -e
+                add-rpms kernel 1 2 3 4
+                rpm -i /srv/rpms/noarch/kernel-[123]-1.noarch.rpm
+                printf '[gone]\\nname=gone\\nbaseurl=file:///gone\\nskip_if_unavailable=1\\n' > /etc/yum.repos.d/gone.repo
+                """);
+        String update = "package: {name: kernel, state: latest, update_cache: true}";
+
+        assertThat(run(8, update, FAILING_TASK))
+                .contains("kernel 4-1 (new)", "kernel 1-1 → removed");
+        assertThat(versions("kernel")).containsExactly("1", "2", "3");
+
+        run(0, update);
+        assertThat(versions("kernel")).containsExactly("2", "3", "4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dnf", "zypper"})
+    void a_wildcard_selects_the_newest_match_and_the_plan_names_running_units(String tool)
+            throws Exception {
+        usePackageTool(tool);
+        exec(
+                """
+                set -e
+                add-rpms app 1.0 2.9 2.10 3.0
+                add-rpms extra 1.0
+                rpm -i /srv/rpms/noarch/app-1.0-1.noarch.rpm
+                systemctl daemon-reload
+                systemctl start app
+                """);
+        String install = "package: {name: ['app=2.*', extra], update_cache: true}";
+
+        assertThat(run(8, install, FAILING_TASK))
+                .contains("app 1.0-1 → 2.10-1", "may restart app.service")
+                .doesNotContain("extra.service");
+        assertThat(versions("app")).containsExactly("1.0");
+        assertThat(versions("extra")).isEmpty();
+
+        assertThat(run(8, "package: {name: app, state: absent}", FAILING_TASK))
+                .contains("stops app.service");
+        assertThat(versions("app")).containsExactly("1.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LANG=C.UTF-8", "LC_ALL=C.UTF-8"})
+    void commands_get_the_locale_of_the_host(String setting) throws Exception {
+        exec("echo \"$1\" > /etc/default/locale", setting);
+        String utf8 = "shell: {cmd: 'locale charmap | grep -x UTF-8', read_only: true}";
+
+        run(
+                0,
+                utf8,
+                "{" + utf8 + ", become: false}",
+                "{" + utf8 + ", become_user: daemon}",
+                "shell: {cmd: 'locale charmap | grep ANSI', read_only: true, environment: {LC_ALL: C}}");
+    }
+
+    @Test
+    void the_plan_shows_the_owner_and_group_that_new_files_get() throws Exception {
+        String plan =
+                run(
+                        0,
+                        "file: {path: /srv/shared, state: directory, group: adm, mode: '2775'}",
+                        "copy: {content: a, dest: /srv/shared/inherited, mode: '0601'}",
+                        "copy: {content: a, dest: /srv/shared/named, group: root, mode: '0602'}",
+                        "copy: {content: a, dest: /srv/shared/owned, owner: sync, mode: '0603'}",
+                        "file: {path: /srv/shared/owned, mode: '0604'}");
+
+        assertThat(plan)
+                .contains(
+                        "2775, root:adm",
+                        "0601, root:adm",
+                        "0602, root:root",
+                        "0603, sync:nogroup");
+        assertThat(exec("stat -c %U:%G /srv/shared/*").lines())
+                .containsExactly("root:adm", "root:root", "sync:nogroup");
+        assertThat(run(0, "copy: {content: a, dest: /srv/shared/later}"))
+                .contains("0644, root:adm");
+    }
+
+    @Test
+    void missing_directories_of_a_sysctl_file_are_created_and_rolled_back() throws Exception {
+        String task =
+                "sysctl: {name: %s, value: 1, reload: false, sysctl_file: /srv/new/sysctl.d/50.conf}";
+        String first = task.formatted("vm.swappiness");
+
+        run(8, first, task.formatted("vm.overcommit_memory"), FAILING_TASK);
+        assertThat(exec("ls /srv").lines()).doesNotContain("new");
+
+        run(0, first);
+        assertThat(exec("cat /srv/new/sysctl.d/50.conf")).isEqualTo("vm.swappiness = 1\n");
+    }
+}

@@ -1,0 +1,223 @@
+package dev.rappel.e2e.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.JournalReader;
+import dev.rappel.lab.host.HostFault;
+import dev.rappel.lab.host.HostFaults;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two runs at once on one host, and a run that is killed. */
+@LabTest
+@Tag("commands")
+final class LockIT {
+    @TempDir private static Path folder;
+    private static Site site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = Site.up("it-lock", 2, folder);
+        site.write(
+                "long.yml",
+                """
+                - hosts: host1
+                  become: true
+                  tasks:
+                    - name: Mark
+                      copy: {content: "first\\n", dest: /srv/mark}
+                    - name: Long work
+                      command: sleep 120
+                """);
+        site.write(
+                "quick.yml",
+                """
+                - hosts: all
+                  become: true
+                  tasks:
+                    - name: Mark
+                      copy: {content: "second\\n", dest: /srv/second}
+                """);
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    @BeforeEach
+    void clean() throws Exception {
+        site.reset();
+        String state = folder.resolve("state").toString();
+        assertThat(LocalCommand.of(List.of("rm", "-rf", state)).run().ok()).isTrue();
+    }
+
+    private static Process longRun(Path output) throws Exception {
+        Process run = site.started(output, "run", "--yes", "long.yml", "-i", "hosts.yml");
+        while (site.on("host1", "pgrep -x sleep").isBlank()) {
+            assertThat(run.isAlive()).as(Files.readString(output)).isTrue();
+            TimeUnit.MILLISECONDS.sleep(30);
+        }
+        return run;
+    }
+
+    private static LocalCommand.Result quick() throws Exception {
+        return site.rappel("run", "--yes", "quick.yml", "-i", "hosts.yml").run();
+    }
+
+    @Test
+    void the_second_run_is_told_who_has_the_host_and_since_when_and_touches_nothing()
+            throws Exception {
+        Process first = longRun(folder.resolve("first.txt"));
+        String holder = site.lastRun().getFileName().toString();
+        try {
+            LocalCommand.Result second = quick();
+
+            assertThat(second.status()).as(second.out() + second.err()).isEqualTo(6);
+            assertThat(second.out())
+                    .contains("another run is working on host1")
+                    .contains("run " + holder + ", process " + first.pid())
+                    .containsPattern("since 20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC")
+                    .contains(
+                            "wait for it to end", "ops@" + site.host("host1").address() + " kill ")
+                    .contains("- host2  untouched");
+            assertThat(site.on("host1", "ls /srv")).isEqualTo("mark\n");
+            assertThat(site.on("host2", "ls /srv")).isEmpty();
+        } finally {
+            first.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void
+            a_run_that_is_killed_frees_its_hosts_at_once_and_its_journal_is_read_up_to_the_last_whole_line()
+                    throws Exception {
+        Process first = longRun(folder.resolve("killed.txt"));
+        Path journal = site.lastRun().resolve("journal.jsonl");
+
+        first.destroyForcibly().waitFor();
+        // The next one begins while the first one's command is still running on the host.
+        LocalCommand.Result second = quick();
+
+        assertThat(second.status()).as(second.out() + second.err()).isZero();
+        assertThat(site.on("host1", "cat /srv/second")).isEqualTo("second\n");
+
+        List<Event> whole = JournalReader.read(journal);
+        assertThat(whole.getLast()).isInstanceOf(Event.ActStarted.class);
+        assertThat(whole)
+                .hasAtLeastOneElementOfType(Event.ChangeStarted.class)
+                .hasAtLeastOneElementOfType(Event.ActEnded.class);
+        // What kill -9 leaves of a line that was being written.
+        Files.writeString(
+                journal,
+                "{\"seq\":" + (whole.size() + 1) + ",\"at\":\"2026-",
+                StandardOpenOption.APPEND);
+        assertThat(JournalReader.read(journal)).hasSameSizeAs(whole);
+    }
+
+    /** The host does not hear of the end, and would wait for a minute or two. */
+    @Test
+    void the_lock_of_a_run_that_ended_while_the_network_was_away_is_taken_over() throws Exception {
+        Process first = longRun(folder.resolve("away.txt"));
+        HostFault away = new HostFault.CutOff();
+        HostFaults.inject(site.host("host1"), away);
+        try {
+            first.destroyForcibly().waitFor();
+            // Longer pauses between what this machine's kernel still sends about it.
+            TimeUnit.SECONDS.sleep(7);
+        } finally {
+            HostFaults.undo(site.host("host1"), away);
+        }
+        LocalCommand.Result second = quick();
+        assertThat(second.status()).as(second.out() + second.err()).isZero();
+        assertThat(site.on("host1", "pgrep -x sleep || echo none")).isEqualTo("none\n");
+    }
+
+    @Test
+    void what_a_run_that_was_killed_had_left_is_told_and_done_by_the_one_that_resumes_it()
+            throws Exception {
+        site.write(
+                "steps.yml",
+                """
+                - hosts: host1
+                  become: true
+                  tasks:
+                    - name: First
+                      copy: {content: "first\\n", dest: /srv/first}
+                    - name: Wait
+                      command: {argv: [sh, -c, 'until [ -e /srv/go ]; do sleep 0.2; done']}
+                    - name: Last
+                      copy: {content: "{{word}}\\n", dest: /srv/last}
+                """);
+        Path output = folder.resolve("steps.txt");
+        Process first =
+                site.started(
+                        output, "run", "-y", "steps.yml", "-i", "hosts.yml", "-e", "word=said");
+        while (site.on("host1", "pgrep -x sleep").isBlank()) {
+            assertThat(first.isAlive()).as(Files.readString(output)).isTrue();
+            TimeUnit.MILLISECONDS.sleep(30);
+        }
+        assertThat(site.rappel("status").run().out())
+                .contains("~ host1  started, not finished   1 changed", "now: host1  \"Wait\": sh")
+                .contains("process " + first.pid(), "Running.");
+        LocalCommand.Result early = site.rappel("resume", "-y").run();
+        assertThat(early.status()).as(early.out() + early.err()).isEqualTo(6);
+
+        first.destroyForcibly().waitFor();
+
+        assertThat(site.rappel("status").run().out())
+                .contains("the run was interrupted", "host1  \"Wait\": sh", "rappel resume 20");
+        String _ = site.on("host1", "touch /srv/go");
+        LocalCommand.Result resumed = site.rappel("resume", "-y").run();
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+        assertThat(resumed.out()).contains("2 changed, 1 unchanged");
+        assertThat(site.on("host1", "cat /srv/last")).isEqualTo("said\n");
+
+        assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "before it:");
+        LocalCommand.Result late = site.rappel("resume", "-y").run();
+        assertThat(late.err()).contains("there is no run to resume");
+        assertThat(late.status()).isEqualTo(4);
+    }
+
+    @Test
+    void two_names_of_one_machine_do_not_lock_each_other_out_and_keep_others_away()
+            throws Exception {
+        site.write(
+                "names.yml",
+                site.inventory()
+                        + "    again: {ansible_host: "
+                        + site.host("host1").address()
+                        + "}\n");
+        site.write(
+                "named.yml",
+                """
+                - hosts: [host1, again]
+                  become: true
+                  tasks:
+                    - copy: {content: "here\\n", dest: "/srv/{{inventory_hostname}}"}
+                    - command: {argv: [sh, -c, 'until [ -e /srv/go ]; do sleep 0.2; done']}
+                """);
+        Path output = folder.resolve("names.txt");
+        Process both = site.started(output, "run", "--yes", "named.yml", "-i", "names.yml");
+        while (site.on("host1", "pgrep -x sleep").isBlank()) {
+            assertThat(both.isAlive()).as(Files.readString(output)).isTrue();
+            TimeUnit.MILLISECONDS.sleep(30);
+        }
+        assertThat(quick().status()).isEqualTo(6);
+        String _ = site.on("host1", "touch /srv/go");
+        assertThat(both.waitFor()).as(Files.readString(output)).isZero();
+        assertThat(site.on("host1", "ls /srv")).isEqualTo("again\ngo\nhost1\n");
+    }
+}

@@ -1,0 +1,92 @@
+package dev.rappel.e2e.etcd;
+
+import static dev.rappel.e2e.etcd.TestSite.NEW;
+import static dev.rappel.e2e.etcd.TestSite.OLD;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.cluster.KeyFormat;
+import dev.rappel.lab.cluster.TlsMode;
+import dev.rappel.lab.load.LoadClient;
+import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * From 3.7 over 3.6 to 3.5 and all the way back. Many options change their names on this way,
+ * members of 3.5 do not tell whether the downgrade is over, and what they log ends a 3.7.1 that
+ * finds it when it starts.
+ */
+@LabTest
+@ExtendWith(SharedLab.class)
+@Tag("versions")
+final class Downgrade36IT {
+    private static final int RATE = 100;
+
+    @Test
+    void members_that_a_file_configures_go_down_and_come_back_and_nothing_is_lost(TestSite site)
+            throws Exception {
+
+        TestRoll roll =
+                site.cluster(
+                        ClusterSpec.of(3, OLD)
+                                .tls(TlsMode.mutual(KeyFormat.PKCS8))
+                                .style(ConfigStyle.FILE)
+                                .flag("watch-progress-notify-interval", "5m"));
+        LocalCommand.Result first = roll.run();
+        assertThat(first.status()).as(first.out() + first.err()).isZero();
+        roll.lead("etcd2");
+        String archive = "etcd_archive=" + site.release(Playbook34.OLD).archive();
+
+        LoadReport felt;
+        LocalCommand.Result down;
+        try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(RATE))) {
+            down =
+                    roll.rappel(
+                            "run",
+                            Command.PLAYBOOKS.resolve("etcd-downgrade-3.6-to-3.5.yml"),
+                            "-y",
+                            "-e",
+                            archive);
+            felt = clients.stop();
+        }
+        assertThat(down.status()).as(down.out() + down.err()).isZero();
+        assertThat(down.out()).contains("experimental-watch-progress-notify-interval");
+        roll.isWholly("3.5.33");
+        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(felt.leadership().changes()).isEqualTo(1);
+        assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
+
+        LocalCommand.Result back =
+                roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.6.yml"), "-y");
+        assertThat(back.status()).as(back.out() + back.err()).isZero();
+        roll.isWholly(NEW.toString());
+
+        Path cancel = Command.PLAYBOOKS.resolve(TestRoll.CANCEL);
+        assertThat(roll.host("etcd3").exec("systemctl stop etcd").ok()).isTrue();
+        LocalCommand.Result missing = roll.rappel("plan", cancel);
+        assertThat(missing.status()).as(missing.out() + missing.err()).isEqualTo(4);
+        assertThat(missing.out()).contains("and etcd3 does not", "-e etcd_old_archive=");
+        LocalCommand.Result later =
+                roll.rappel("plan", cancel, "-e", "etcd_old_archive=" + later(site));
+        assertThat(later.status()).as(later.out() + later.err()).isZero();
+        assertThat(later.out()).contains("3.6.14 → 3.7.4", "0 blocked");
+        assertThat(roll.host("etcd3").exec("systemctl start etcd").ok()).isTrue();
+
+        LocalCommand.Result up = roll.rappel("run", cancel, "-y");
+        assertThat(up.status()).as(up.out() + up.err()).isZero();
+        assertThat(up.out()).contains("has entries of 3.5, on which 3.7.0 to 3.7.3 end");
+        roll.isWholly(OLD.toString());
+    }
+
+    /** The archive of the first 3.7 that starts on what 3.5 logged. */
+    private static Path later(TestSite site) throws Exception {
+        return site.release(new EtcdVersion(3, 7, 4)).archive();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.rappel.e2e.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * The moment at which a fault strikes: shortly after the event of that number among those of its
+ * kind. Counted in events, so that a slow machine does not move it.
+ *
+ * @param name for whoever reads the test's output
+ */
+record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis) {
+    /** Anywhere in a run of three members, or beside what is most delicate. */
+    static FaultMoment any(Random random) {
+        int millis = random.nextInt(800);
+        int member = 1 + random.nextInt(3);
+        return List.of(
+                        new FaultMoment("event", _ -> true, 1 + random.nextInt(110), millis),
+                        new FaultMoment(
+                                "act",
+                                event -> is(event, "act_started"),
+                                1 + random.nextInt(12),
+                                millis),
+                        new FaultMoment("restart", FaultMoment::restarts, member, millis),
+                        new FaultMoment("guard's yes", FaultMoment::allowed, member, millis))
+                .get(random.nextInt(4));
+    }
+
+    static FaultMoment beginning() {
+        return new FaultMoment("event", _ -> true, 1, 0);
+    }
+
+    /** Right after the guard has allowed a restart. */
+    static FaultMoment allowed(Random random) {
+        return new FaultMoment("guard's yes", FaultMoment::allowed, 1 + random.nextInt(3), 0);
+    }
+
+    /** Returns whether the run was still going on then. */
+    boolean await(FaultedRun run) throws InterruptedException {
+        if (run.await(kind, number).isEmpty()) {
+            return false;
+        }
+        TimeUnit.MILLISECONDS.sleep(millis);
+        return run.isAlive();
+    }
+
+    static boolean is(JsonNode event, String name) {
+        return event.path("event").asText().equals(name);
+    }
+
+    private static boolean restarts(JsonNode event) {
+        return is(event, "act_started") && disrupts(event);
+    }
+
+    private static boolean allowed(JsonNode event) {
+        return is(event, "guarded") && event.path("allowed").asBoolean() && disrupts(event);
+    }
+
+    static boolean disrupts(JsonNode event) {
+        return event.path("act").path("disrupts").asBoolean();
+    }
+
+    @Override
+    public String toString() {
+        return "%s %d + %d ms".formatted(name, number, millis);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.rappel.e2e.etcd;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A cluster that goes down and up again, and the commands for it.
+ *
+ * @param archive of the version to go down to
+ */
+record FaultedRoll(TestRoll roll, Path archive) {
+    /** The words that run a shipped playbook on all hosts. */
+    List<String> words(String playbook) {
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                "run",
+                                "--yes",
+                                Command.PLAYBOOKS.resolve(playbook).toString(),
+                                "-i",
+                                roll.folder().resolve("inventory-3.yml").toString(),
+                                "--reconnect",
+                                "15s"));
+        if (playbook.equals(TestRoll.DOWN)) {
+            words.addAll(List.of("-e", "etcd_archive=" + archive));
+        }
+        return List.copyOf(words);
+    }
+}

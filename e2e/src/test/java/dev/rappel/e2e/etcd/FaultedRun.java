@@ -1,0 +1,118 @@
+package dev.rappel.e2e.etcd;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.e2e.Launcher;
+import dev.rappel.lab.process.LocalCommand;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** A {@code rappel … --json} that is under way, the events it has printed, and signals for it. */
+final class FaultedRun {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Process process;
+    private final Thread reader;
+    private final List<JsonNode> events = new ArrayList<>();
+
+    private FaultedRun(Process process) {
+        this.process = process;
+        this.reader = Thread.ofVirtual().name("events").start(this::read);
+    }
+
+    /**
+     * @param folder where it runs
+     * @param state where it keeps its journals
+     * @param errors where its standard error goes
+     */
+    static FaultedRun start(Path folder, Path state, Path errors, List<String> words)
+            throws IOException {
+        List<String> all = new ArrayList<>(words);
+        all.add("--json");
+        ProcessBuilder builder =
+                new ProcessBuilder(Launcher.commandLine(all.toArray(String[]::new)))
+                        .directory(folder.toFile())
+                        .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
+        builder.environment().put("RAPPEL_STATE", state.toString());
+        return new FaultedRun(builder.start());
+    }
+
+    private void read() {
+        try (BufferedReader lines = process.inputReader()) {
+            String line;
+            while ((line = lines.readLine()) != null) {
+                add(line);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private synchronized void add(String line) {
+        try {
+            events.add(JSON.readTree(line));
+        } catch (JsonProcessingException e) {
+            // A process that was killed leaves half a line.
+            return;
+        } finally {
+            notifyAll();
+        }
+    }
+
+    synchronized List<JsonNode> events() {
+        return List.copyOf(events);
+    }
+
+    /** Waits for the event of that number among those of a kind; empty when the run ends before. */
+    synchronized Optional<JsonNode> await(Predicate<JsonNode> kind, int number)
+            throws InterruptedException {
+        while (true) {
+            Optional<JsonNode> found = events.stream().filter(kind).skip(number - 1L).findFirst();
+            if (found.isPresent() || !reader.isAlive()) {
+                return found;
+            }
+            wait(100);
+        }
+    }
+
+    /** The host that was last begun with; empty before the first. */
+    Optional<String> host() {
+        return events().reversed().stream()
+                .filter(event -> event.path("event").asText().equals("task_started"))
+                .map(event -> event.path("host").asText())
+                .findFirst();
+    }
+
+    /** Sends a signal by its name: KILL, TERM, INT, HUP, STOP, CONT. */
+    void signal(String name) throws Exception {
+        LocalCommand.of("kill", "-" + name, Long.toString(process.pid())).run();
+    }
+
+    /** Sends SIGKILL without the delay of starting {@code kill}. */
+    void kill() {
+        process.toHandle().destroyForcibly();
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Waits for its end; one that hangs is killed and fails the test. */
+    int end() throws InterruptedException {
+        boolean ended = process.waitFor(15, TimeUnit.MINUTES);
+        process.destroyForcibly();
+        if (!ended) {
+            throw new AssertionError("rappel hangs; its last event: " + events().getLast());
+        }
+        reader.join();
+        return process.waitFor();
+    }
+}

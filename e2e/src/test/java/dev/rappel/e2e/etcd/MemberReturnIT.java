@@ -1,0 +1,164 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.cluster.KeyFormat;
+import dev.rappel.lab.cluster.TlsMode;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Changes after which a member would not be back: they are blocked, or rolled back on the first
+ * host.
+ */
+@LabTest
+@Tag("maintenance")
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class MemberReturnIT {
+    private static final Path TUNE = Command.PLAYBOOKS.resolve("etcd-tune.yml");
+    private final TestSite site = TestSite.up("it-return", 3, HostOptions.standard());
+
+    MemberReturnIT() throws Exception {}
+
+    @AfterAll
+    void removeHosts() throws Exception {
+        site.down();
+    }
+
+    @Test
+    void a_member_that_refuses_its_peers_is_rolled_back_before_the_next_host() throws Exception {
+        TestRoll roll =
+                site.cluster(
+                        ClusterSpec.of(3, TestSite.NEW)
+                                .style(ConfigStyle.ENV)
+                                .tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        roll.lead("etcd3");
+        Map<String, String> before = roll.processes();
+        Path playbook =
+                roll.written(
+                        "crl.yml",
+                        """
+                        - hosts: etcd
+                          become: true
+                          serial: 1
+                          tasks:
+                            - lineinfile: {path: /etc/etcd.env, line: ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem}
+                            - systemd: {name: etcd, state: restarted}
+                        """);
+
+        assertThat(run(roll, 8, playbook, "-e", "etcd_quorum_timeout=2s"))
+                .contains("etcd2 → etcd1", "etcd3 → etcd1");
+
+        assertThat(roll.processes())
+                .containsEntry("etcd2", before.get("etcd2"))
+                .containsEntry("etcd3", before.get("etcd3"));
+        assertThat(on(roll, "cat /etc/etcd.env")).doesNotContain("CRL");
+    }
+
+    @Test
+    void options_are_judged_in_the_plan_and_a_peer_url_moves_after_member_update()
+            throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
+        assertThat(
+                        run(
+                                roll,
+                                4,
+                                TUNE,
+                                "-e",
+                                "{tune: options, etcd_options: {quota-backend-bytes: 8GB}}"))
+                .contains("8GB");
+        assertThat(
+                        run(
+                                roll,
+                                4,
+                                TUNE,
+                                "-e",
+                                "{tune: options, etcd_options: {heartbeat-interval: 900}}"))
+                .contains("five times");
+
+        String url = "http://" + roll.cluster().members().getFirst().address() + ":2390";
+        Path moved =
+                roll.written(
+                        "moved.yml",
+                        "etcd: {hosts: {etcd1: {etcd_options: {listen-peer-urls: '"
+                                + url
+                                + "'}}}}\n");
+        String[] arguments = {"-i", moved.toString(), "-e", "tune=options"};
+        Matcher update =
+                Pattern.compile("member\\s+update\\s+(\\w+)")
+                        .matcher(run(roll, 4, TUNE, arguments));
+        assertThat(update.find()).isTrue();
+        assertThat(
+                        roll.cluster()
+                                .etcdctl("member", "update", update.group(1), "--peer-urls=" + url)
+                                .ok())
+                .isTrue();
+        run(roll, 0, TUNE, arguments);
+        assertThat(on(roll, "ss -Hltn")).contains(":2390");
+    }
+
+    @Test
+    void a_reboot_needs_the_mount_in_fstab_and_reports_a_crash_loop() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
+        Path reboot =
+                roll.written(
+                        "reboot.yml",
+                        "- {hosts: etcd, become: true, serial: 1, tasks: [{etcd.reboot: {}}]}\n");
+        roll.lead("etcd3");
+        try {
+            on(
+                    roll,
+                    "systemctl stop etcd && mkdir /srv/fast && mv /var/lib/etcd/member /srv/fast && mount --bind /srv/fast /var/lib/etcd && systemctl start etcd");
+            assertThat(run(roll, 4, reboot)).contains("/etc/fstab", "etcd_assume_mounted");
+            assertThat(roll.rappel("plan", reboot, "-e", "etcd_assume_mounted=true").status())
+                    .isZero();
+
+            on(
+                    roll,
+                    """
+                    echo '/srv/fast /var/lib/etcd none bind 0 0' >> /etc/fstab
+                    mkdir -p /etc/systemd/system/etcd.service.d
+                    printf '[Service]\\nRestartSec=1s\\nStartLimitInterval=0\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
+                    mkdir /run/logs && echo ETCD_LOG_OUTPUTS=stderr,/run/logs/etcd.log >> /etc/etcd.env
+                    """);
+            LocalCommand.Result result = roll.rappel("run", reboot, "-y");
+            assertThat(result.ok()).isFalse();
+            assertThat(result.out() + result.err()).contains("keeps crashing");
+        } finally {
+            on(
+                    roll,
+                    "systemctl stop etcd; umount /var/lib/etcd; sed -i '/srv.fast/d' /etc/fstab; rm -rf /srv/fast");
+        }
+    }
+
+    private static String on(TestRoll roll, String script) throws Exception {
+        LocalCommand.Result result = roll.host("etcd1").exec(script);
+        assertThat(result.ok()).as(result.err()).isTrue();
+        return result.out();
+    }
+
+    private static String run(TestRoll roll, int exitCode, Path playbook, String... arguments)
+            throws Exception {
+        LocalCommand.Result result =
+                roll.rappel(
+                        "run",
+                        playbook,
+                        Stream.concat(Stream.of("-y"), Stream.of(arguments))
+                                .toArray(String[]::new));
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(exitCode);
+        return result.out() + result.err();
+    }
+}

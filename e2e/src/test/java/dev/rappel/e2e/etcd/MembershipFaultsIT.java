@@ -1,0 +1,155 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.cluster.LabCluster;
+import dev.rappel.lab.host.HostFault;
+import dev.rappel.lab.host.HostFaults;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Membership changes on hosts that are unreachable, not empty, or interrupted. */
+@LabTest
+@Tag("maintenance")
+@Tag("slow")
+final class MembershipFaultsIT {
+    private static final Path PLAYBOOK = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
+    private static final HostFault NO_SSH = new HostFault.BreakSshd(HostFault.Sshd.STOPPED);
+    private static final String LEARNER_ADDED = "\"act_ended\".*added as a learner";
+    private static final int REFUSED = 4;
+
+    private static TestSite site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = TestSite.up("it-membership", 4, HostOptions.standard());
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    @Test
+    void an_unreachable_host_is_neither_removed_nor_skipped() throws Exception {
+        TestRoll roll =
+                site.cluster(ClusterSpec.of(3, TestSite.NEW))
+                        .knowing("etcd1", "etcd2", "etcd3", "etcd4");
+        HostFaults.inject(site.host("etcd2"), NO_SSH);
+        HostFaults.inject(site.host("etcd4"), NO_SSH);
+        try {
+            assertThat(run(roll, REFUSED, "-e", "etcd_remove=etcd2")).contains("is not lost");
+            exec("etcd2", "systemctl stop etcd");
+            exec("etcd1", "/usr/local/bin/etcdctl --command-timeout=30s put elected yes");
+            assertThat(run(roll, REFUSED, "-e", "etcd_remove=etcd2"))
+                    .contains("etcd4 cannot be reached", "-l 'all:!etcd4'")
+                    .doesNotContain("is not lost");
+            assertThat(members("etcd1")).hasSize(3);
+
+            assertThat(run(roll, 0, "-e", "etcd_remove=etcd2", "-l", "all:!etcd4"))
+                    .contains("two voters");
+            assertThat(members("etcd1")).hasSize(2);
+        } finally {
+            HostFaults.undo(site.host("etcd2"), NO_SSH);
+            HostFaults.undo(site.host("etcd4"), NO_SSH);
+        }
+    }
+
+    @Test
+    void a_join_is_validated_given_up_and_run_again() throws Exception {
+        TestRoll roll =
+                site.cluster(ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV))
+                        .knowing("etcd1", "etcd2");
+        exec(
+                "etcd1",
+                """
+                printf '\\377\\000\\376key' > /etc/token.key
+                sed -i '/^ETCD_INITIAL_CLUSTER=/d' /etc/etcd.env
+                printf '%s\\n' ETCD_AUTH_TOKEN=jwt,priv-key=/etc/token.key,sign-method=HS256 ETCD_DISCOVERY_TOKEN=t \\
+                  ETCD_DISCOVERY_ENDPOINTS=http://127.0.0.1:1 ETCD_MAX_WALS=many >> /etc/etcd.env
+                """);
+        assertThat(run(roll, REFUSED)).contains("the new member would not start");
+        exec("etcd1", "sed -i /many/d /etc/etcd.env");
+        assertThat(run(roll, REFUSED, "-e", "etcd_address=" + site.host("etcd3").address()))
+                .contains("is not an address of etcd2");
+
+        roll.killAt(LEARNER_ADDED, PLAYBOOK);
+        run(roll, 0, "-e", "etcd_remove=etcd2");
+        assertThat(members("etcd1")).hasSize(1);
+
+        exec(
+                "etcd2",
+                """
+                rm -rf /etc/systemd/system/etcd.service.d /var/lib/etcd/*
+                echo ETCD_DATA_DIR=/var/lib/etcd > /etc/etcd.env
+                systemctl daemon-reload && systemctl start etcd && /usr/local/bin/etcdctl put used yes
+                """);
+        assertThat(run(roll, REFUSED)).contains("systemctl stop", "etcd_remove=etcd2");
+        exec("etcd2", "systemctl stop etcd");
+        run(roll, 0, "-e", "etcd_remove=etcd2");
+
+        exec("etcd2", "systemctl start etcd");
+        roll.killAt(LEARNER_ADDED, PLAYBOOK, "-e", "etcd_remove=gone");
+        run(roll, 0, "-e", "etcd_remove=gone");
+        assertThat(members("etcd2")).hasSize(2).allMatch(member -> member.endsWith("false"));
+        assertThat(exec("etcd2", "sha256sum /etc/token.key"))
+                .isEqualTo(exec("etcd1", "sha256sum /etc/token.key"));
+    }
+
+    @Test
+    void a_host_lost_during_a_downgrade_is_replaced_and_the_downgrade_rolled_back()
+            throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        roll.lead("etcd3");
+        roll.killAt(
+                "\"act_ended\".*\"Restart the member\"",
+                Command.PLAYBOOKS.resolve("etcd-downgrade-3.7-to-3.6.yml"),
+                "-e",
+                "etcd_archive=" + site.release(TestSite.NEW).archive());
+        assertThat(roll.versions().values()).contains("3.6.14", "3.7.1");
+        LabCluster.wipe(List.of(site.host("etcd2")));
+
+        TestRoll replaced = roll.knowing("etcd1", "etcd3", "etcd4");
+        assertThat(run(replaced, 0, "-e", "etcd_remove=etcd2"))
+                .contains("enabled → off", "members run 3.6 and 3.7");
+        LocalCommand.Result back =
+                replaced.rappel(
+                        "run", Command.PLAYBOOKS.resolve("etcd-downgrade-cancel.yml"), "-y");
+        assertThat(back.status()).as(back.out() + back.err()).isZero();
+        assertThat(exec("etcd1", "/usr/local/bin/etcdctl endpoint status --cluster").lines())
+                .hasSize(3)
+                .allMatch(line -> line.contains("3.7.1"));
+    }
+
+    private static String run(TestRoll roll, int status, String... arguments) throws Exception {
+        LocalCommand.Result result =
+                roll.rappel(
+                        "run",
+                        PLAYBOOK,
+                        Stream.concat(Stream.of("-y"), Stream.of(arguments))
+                                .toArray(String[]::new));
+        String output = result.out() + result.err();
+        assertThat(result.status()).as(output).isEqualTo(status);
+        return output.replaceAll("\\s+", " ");
+    }
+
+    private static List<String> members(String host) throws Exception {
+        return exec(host, "/usr/local/bin/etcdctl member list").lines().toList();
+    }
+
+    private static String exec(String host, String script) throws Exception {
+        LocalCommand.Result result = site.host(host).exec(script);
+        assertThat(result.ok()).as(result.err()).isTrue();
+        return result.out();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The remedies that the playbooks print for a full database and an unfinished downgrade work. */
+@LabTest
+@Tag("maintenance")
+@Tag("slow")
+final class PrintedRemediesIT {
+    private static final Path DEFRAG = Command.PLAYBOOKS.resolve("etcd-defrag.yml");
+    private static final Path CHANGE_VERSION = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
+    private static final Pattern PROMOTE =
+            Pattern.compile("etcdctl\\s+member\\s+promote\\s+([0-9a-f]+)");
+
+    private static TestSite site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = TestSite.up("it-remedies", 4, HostOptions.standard());
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    private static ClusterSpec withQuota(int members) throws Exception {
+        return ClusterSpec.of(members, TestSite.NEW)
+                .flag("quota-backend-bytes", Integer.toString(DefragIT.QUOTA));
+    }
+
+    private static String succeeds(TestRoll roll, Path playbook, String... arguments)
+            throws Exception {
+        LocalCommand.Result run = roll.rappel("run", playbook, arguments);
+        assertThat(run.status()).as(run.out() + run.err()).isZero();
+        return run.out();
+    }
+
+    private static void fill(TestRoll roll, String script) throws Exception {
+        var _ = roll.host("etcd1").exec(script, roll.cluster().members().getFirst().clientUrl());
+    }
+
+    @Test
+    void history_is_compacted_before_it_reaches_the_quota() throws Exception {
+        TestRoll roll = site.cluster(withQuota(3));
+        fill(roll, DefragIT.FILL.replace("seq 40", "seq 18"));
+        assertThat(succeeds(roll, DEFRAG, "-y")).contains("etcd_compact=true");
+        assertThat(succeeds(roll, DEFRAG, "-y", "-e", "etcd_compact=true"))
+                .contains("were old revisions");
+        assertThat(succeeds(roll, DEFRAG, "-y")).doesNotContain("% of its quota");
+    }
+
+    @Test
+    void a_full_learner_fails_the_run_and_is_defragmented_once_promoted() throws Exception {
+        TestRoll roll = site.cluster(withQuota(3).withLearner());
+        fill(roll, DefragIT.FILL);
+        LocalCommand.Result failed = roll.rappel("run", DEFRAG, "-y");
+        String output = failed.out() + failed.err();
+        assertThat(failed.status()).as(output).isNotZero();
+        Matcher promote = PROMOTE.matcher(output);
+        assertThat(promote.find()).as(output).isTrue();
+        LocalCommand.Result promoted =
+                roll.cluster().etcdctl("member", "promote", promote.group(1));
+        assertThat(promoted.ok()).as(promoted.err()).isTrue();
+
+        var _ = succeeds(roll, DEFRAG, "-y");
+        assertThat(succeeds(roll, DEFRAG, "-y")).doesNotContain("% of its quota");
+        assertThat(roll.cluster().etcdctl("put", "a", "b").ok()).isTrue();
+    }
+
+    @Test
+    void a_half_finished_downgrade_is_given_up_on_the_way_to_a_newer_patch() throws Exception {
+        EtcdVersion newer = new EtcdVersion(3, 7, 4);
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        Path releases = Files.createDirectory(roll.folder().resolve("releases"));
+        for (EtcdVersion version : List.of(TestSite.NEW, newer)) {
+            Path archive = site.release(version).archive();
+            Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
+        }
+        String archives = "etcd_archives=" + releases;
+        roll.killAt(
+                "\"act_ended\".*Restart the member",
+                CHANGE_VERSION,
+                "-e",
+                archives,
+                "-e",
+                "etcd_target=3.6");
+        assertThat(roll.versions().values())
+                .contains(TestSite.OLD.toString(), TestSite.NEW.toString());
+
+        assertThat(succeeds(roll, CHANGE_VERSION, "-y", "-e", archives, "-e", "etcd_target=3.7"))
+                .contains("Cancel the downgrade");
+        roll.isWholly(newer.toString());
+    }
+}

@@ -1,0 +1,191 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.KeyFormat;
+import dev.rappel.lab.cluster.TlsMode;
+import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.load.LoadClient;
+import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Downgrades from 3.5 to 3.4 that are refused, with the reason, while the cluster serves on. */
+@LabTest
+@ExtendWith(SharedLab.class)
+@Tag("versions")
+final class Refused34IT {
+    private static final int PUT_BACK = 8;
+    private static final int BLOCKED = 4;
+    private static final int FAILED = 3;
+
+    private static TestSite site;
+    private static TestRoll roll;
+    private static Release old;
+
+    @BeforeAll
+    static void up(TestSite shared) throws Exception {
+        old = Playbook34.release(Playbook34.TOO_OLD);
+        site = shared;
+        roll = site.cluster(ClusterSpec.of(3, Playbook34.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+    }
+
+    private static LocalCommand.Result run(Path playbook, String target, String... more)
+            throws Exception {
+        List<String> words = new ArrayList<>(List.of("-y", "-e", "etcd_target=" + target));
+        words.addAll(Arrays.asList(more));
+        return roll.rappel("run", playbook, Playbook34.to(old, words.toArray(String[]::new)));
+    }
+
+    /** Three reasons of three kinds: the target, the cluster, one member's configuration. */
+    @Test
+    void a_patch_that_is_too_old_authentication_and_a_flag_without_translation_are_told_at_once()
+            throws Exception {
+        LabHost second = roll.host("etcd2");
+        second.putText(
+                """
+                [Service]
+                Environment=ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem
+                """,
+                "/etc/systemd/system/etcd.service.d/zz-test.conf",
+                "0644",
+                "root:root");
+        second.exec("systemctl daemon-reload");
+        etcdctl("user", "add", "root", "--new-user-password=pw");
+        etcdctl("user", "grant-role", "root", "root");
+        etcdctl("auth", "enable");
+        try {
+            String before = roll.untouched();
+            LocalCommand.Result run = run(Playbook34.SHIPPED, "3.4.31");
+            assertThat(run.status()).isEqualTo(BLOCKED);
+            assertThat(run.out() + run.err())
+                    .contains("the target: 3.4.31 is too old a patch of 3.4")
+                    .contains("take 3.4.32 or newer")
+                    .contains(
+                            "authentication is on, and etcd 3.4 and 3.5 store passwords"
+                                    + " differently")
+                    .contains("first etcdctl auth disable and delete the users")
+                    .contains(
+                            "etcd2: ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem"
+                                    + " (/etc/systemd/system/etcd.service.d/zz-test.conf): etcd"
+                                    + " 3.4 cannot use another certificate")
+                    .contains("change or remove it by hand on all members");
+            assertThat(roll.untouched()).isEqualTo(before);
+        } finally {
+            etcdctl("--user=root:pw", "auth", "disable");
+            etcdctl("user", "delete", "root");
+            second.exec("rm /etc/systemd/system/etcd.service.d/zz-test.conf");
+            second.exec("systemctl daemon-reload");
+        }
+    }
+
+    private static void etcdctl(String... words) throws Exception {
+        LocalCommand.Result result = roll.cluster().etcdctl(words);
+        assertThat(result.ok()).as(result.err()).isTrue();
+    }
+
+    /** The members of 3.5 tell nobody of it, and end once the first one runs 3.4. */
+    @Test
+    void a_downgrade_that_is_enabled_on_3_5_is_found_and_the_advice_calls_it_off()
+            throws Exception {
+        LabHost first = roll.host("etcd1");
+        String tool = "/usr/local/bin/etcdctl";
+        first.put(Playbook34.release(TestSite.NEW).etcdctl(), tool, "0755", "root:root");
+        try {
+            unanswered("downgrade", "enable", "3.4");
+            LocalCommand.Result refused = plan();
+            assertThat(refused.out() + refused.err())
+                    .contains("a downgrade is enabled on it")
+                    .contains("etcdctl downgrade cancel");
+            assertThat(refused.status()).isEqualTo(BLOCKED);
+            unanswered("downgrade", "cancel");
+            LocalCommand.Result free = plan();
+            assertThat(free.status()).as(free.out() + free.err()).isZero();
+        } finally {
+            first.put(Playbook34.release(Playbook34.OLD).etcdctl(), tool, "0755", "root:root");
+        }
+    }
+
+    /** Members of 3.5 do it and never answer; who gives up first, client or server, is chance. */
+    private static void unanswered(String... words) throws Exception {
+        assertThat(roll.cluster().etcdctl(words).err())
+                .containsAnyOf("context deadline exceeded", "request timed out");
+    }
+
+    private static LocalCommand.Result plan() throws Exception {
+        return roll.rappel(
+                "plan",
+                Playbook34.SHIPPED,
+                Playbook34.to(old, "--no-save", "-e", "etcd_any_patch=true"));
+    }
+
+    /** The new program reads the new options before the old one is stopped. */
+    @Test
+    void a_program_that_does_not_take_its_options_is_found_out_before_anything_is_stopped()
+            throws Exception {
+        Map<String, String> before = roll.processes();
+        LocalCommand.Result run = run(Playbook34.SHIPPED, "3.4.23", "-e", "etcd_any_patch=true");
+        assertThat(run.status()).isEqualTo(FAILED);
+        assertThat(run.out() + run.err())
+                .contains("etcd 3.4.23 rejects the new options")
+                .contains("flag provided but not defined: -next-cluster-version-compatible");
+        assertThat(roll.processes()).isEqualTo(before);
+        assertThat(roll.cluster().status().whole()).isTrue();
+    }
+
+    /**
+     * Without that option a 3.4 dies on the data of 3.5. The first member&#39;s turn is only a
+     * restart, so that it is the second one that gets the new program.
+     */
+    @Test
+    void a_3_4_that_would_not_start_on_data_of_3_5_is_put_back_before_the_member_is_stopped()
+            throws Exception {
+        roll.lead("etcd3");
+        Map<String, String> before = roll.processes();
+        Path playbook = roll.written("turns.yml", Playbook34.turnByTurn());
+        Path turns =
+                roll.written(
+                        "turns-inventory.yml",
+                        """
+                        etcd:
+                          hosts:
+                            etcd1: {turn: restart, restart_anyway: true}
+                          vars: {turn: replace, restart_anyway: false}
+                        """);
+        LocalCommand.Result run;
+        LoadReport felt;
+        try (LoadClient clients = LoadClient.start(roll.load("refused/").perSecond(100))) {
+            run = run(playbook, "3.4.23", "-i", turns.toString(), "-e", "etcd_any_patch=true");
+            felt = clients.stop();
+        }
+        assertThat(run.status()).as(run.out() + run.err()).isEqualTo(PUT_BACK);
+        assertThat(run.out() + run.err())
+                .contains("does not start on data of 3.5 without next-cluster-version-compatible")
+                .contains("etcd-downgrade-3.5-to-3.4.yml");
+        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(roll.rolled(1)).containsExactly("etcd1");
+        assertThat(roll.cluster().status().whole()).isTrue();
+        assertThat(roll.versions().values()).containsOnly("3.5.33");
+        assertThat(roll.leader()).isEqualTo("etcd3");
+        Map<String, String> after = roll.processes();
+        assertThat(after.get("etcd1")).isNotEqualTo(before.get("etcd1"));
+        assertThat(after.get("etcd2")).isEqualTo(before.get("etcd2"));
+        assertThat(after.get("etcd3")).isEqualTo(before.get("etcd3"));
+        for (String host : roll.hosts()) {
+            assertThat(roll.host(host).exec("/usr/local/bin/etcd --version").out())
+                    .as(host)
+                    .contains("etcd Version: 3.5.33");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.rappel.e2e.etcd;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The progress of the newest run, by its own journal.
+ *
+ * @param runs the folder of all runs
+ */
+record RunNotes(Path runs) {
+    /** The lines so far; none before there is a journal. */
+    private List<Event> journal() throws Failure, IOException {
+        if (!Files.isDirectory(runs)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(runs)) {
+            Optional<Path> file =
+                    all.max(Path::compareTo)
+                            .map(run -> run.resolve("journal.jsonl"))
+                            .filter(Files::exists);
+            return file.isPresent() ? JournalReader.read(file.get()) : List.of();
+        }
+    }
+
+    /** Whether the second play, the roll, has begun with its first batch. */
+    boolean isRolling() throws Exception {
+        return journal().stream()
+                .anyMatch(e -> e instanceof Event.BatchStarted batch && batch.play() == 1);
+    }
+
+    /** The hosts of the batches that ended well, in their order, in the play of that number. */
+    List<String> rolled(int play) throws Exception {
+        List<String> hosts = new ArrayList<>();
+        for (Event event : journal()) {
+            if (event instanceof Event.BatchEnded batch && batch.play() == play && batch.well()) {
+                hosts.addAll(batch.hosts());
+            }
+        }
+        return hosts;
+    }
+}

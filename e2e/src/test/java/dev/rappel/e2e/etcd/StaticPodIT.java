@@ -1,0 +1,132 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.cluster.KeyFormat;
+import dev.rappel.lab.cluster.TlsMode;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.host.LabHost;
+import dev.rappel.lab.kubeadm.NodePackageCache;
+import dev.rappel.lab.load.LoadClient;
+import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabTest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Members that a kubelet runs, with kubeadm's own manifests; the playbooks are those of units. */
+@LabTest
+@Tag("versions")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class StaticPodIT {
+    private static final int RATE = 50;
+    private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
+
+    private static TestSite site;
+    private static TestRoll roll;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = TestSite.up("it-pod", 3, HostOptions.standard());
+        roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.KUBEADM));
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        if (site != null) {
+            site.down();
+        }
+    }
+
+    private static LocalCommand.Result playbook(String verb, String name, String... words)
+            throws Exception {
+        return roll.rappel(verb, Command.PLAYBOOKS.resolve(name), words);
+    }
+
+    /** The words for another version, whose image comes from an archive on this machine. */
+    private static String[] to(EtcdVersion version, String... more) throws Exception {
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                "-e",
+                                "etcd_target=" + version,
+                                "-e",
+                                "etcd_image_archive="
+                                        + NodePackageCache.ofThisUser()
+                                                .image(site.release(version))));
+        words.addAll(Arrays.asList(more));
+        return words.toArray(String[]::new);
+    }
+
+    private static void done(LocalCommand.Result result) {
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+    }
+
+    @Test
+    @Order(1)
+    void a_downgrade_and_its_way_back_lose_no_write() throws Exception {
+        LabHost host = roll.host("etcd1");
+        String before = host.exec("cat " + MANIFEST).out();
+        LoadReport felt;
+        try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(RATE))) {
+            done(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
+            roll.isWholly("3.6.14");
+            done(playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
+            assertThat(host.exec("cat " + MANIFEST).out())
+                    .isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
+
+            done(playbook("run", TestRoll.CANCEL, "-y"));
+            roll.isWholly("3.7.1");
+            felt = clients.stop();
+        }
+        assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before);
+        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+    }
+
+    /** With one member that a kubelet runs, and two that units run. */
+    @Test
+    @Order(2)
+    @Tag("slow")
+    void a_mixed_cluster_goes_down_in_one_roll() throws Exception {
+        roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        roll.cluster().moveToKubelet("etcd2", site.release(TestSite.OLD), ProgressListener.SILENT);
+        LoadReport felt;
+        try (LoadClient clients = LoadClient.start(roll.load("mixed/").perSecond(RATE))) {
+            done(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
+            felt = clients.stop();
+        }
+        roll.isWholly("3.6.14");
+        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+    }
+
+    /** The member is back, or the message says what to type. */
+    @Test
+    @Order(3)
+    @Tag("slow")
+    void a_member_whose_host_boots_meanwhile_comes_back() throws Exception {
+        roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.KUBEADM));
+        roll.lead("etcd3");
+        var run = roll.begin(Command.PLAYBOOKS.resolve(TestRoll.DOWN), to(TestSite.NEW));
+        LabHost first = roll.host("etcd1");
+        String boot = first.exec("cat /proc/1/stat").out();
+        String process = first.exec("pgrep -x etcd").out();
+        roll.until(run, () -> !first.exec("pgrep -x etcd").out().equals(process));
+        first.exec("systemctl reboot");
+        LocalCommand.Result result = run.get();
+        assertThat(first.exec("cat /proc/1/stat").out()).isNotEqualTo(boot);
+        done(result);
+        roll.isWholly("3.6.14");
+    }
+}

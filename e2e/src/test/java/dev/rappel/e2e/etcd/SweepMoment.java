@@ -1,0 +1,28 @@
+package dev.rappel.e2e.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+
+/** The moment at which a trial of the sweep interferes with a run. */
+interface SweepMoment {
+    /** Waits for the event; empty if the run ends without it. */
+    Optional<JsonNode> await(FaultedRun run) throws InterruptedException;
+
+    /** A share of the way through the acts of the run's own plan; needs no reference run. */
+    record Share(int percent) implements SweepMoment {
+        @Override
+        public Optional<JsonNode> await(FaultedRun run) throws InterruptedException {
+            int acts =
+                    run.await(event -> FaultMoment.is(event, "run_started"), 1).stream()
+                            .flatMap(started -> started.findValues("acts").stream())
+                            .mapToInt(JsonNode::size)
+                            .sum();
+            return run.await(SweepPoint::isPoint, 1 + 2 * acts * percent / 100);
+        }
+
+        @Override
+        public String toString() {
+            return percent + "% of the plan";
+        }
+    }
+}

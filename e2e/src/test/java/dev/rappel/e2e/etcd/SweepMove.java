@@ -1,0 +1,30 @@
+package dev.rappel.e2e.etcd;
+
+import java.util.List;
+import java.util.Locale;
+
+/** What the operator does in one trial of the sweep. */
+enum SweepMove {
+    /** Nothing goes wrong. The reference run, whose events yield the points. */
+    UNINTERRUPTED,
+    /** Rappel is killed at a point, and the operator runs the next command of this purpose. */
+    RESUME,
+    RUN_AGAIN,
+    ROLLBACK,
+    /** The playbook is run with {@code -l} and one host, then for all. */
+    ONE_HOST,
+    /** The inventory also has the host of another cluster, and is then corrected. */
+    TWO_CLUSTERS,
+    /** A saved plan is run, and then run a second time. */
+    PLAN_TWICE,
+    /** Another member goes down at a point, and is started again once the run has ended. */
+    MEMBER_DIES;
+
+    static final List<SweepMove> AFTER_KILL = List.of(RESUME, RUN_AGAIN, ROLLBACK);
+    static final List<SweepMove> SLIPS = List.of(ONE_HOST, TWO_CLUSTERS, PLAN_TWICE, MEMBER_DIES);
+
+    /** The name in {@code -Dsweep.continuation}, and the purpose in Rappel's JSON. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,192 @@
+package dev.rappel.e2e.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.host.HostFault;
+import dev.rappel.lab.host.HostFaults;
+import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.load.LoadClient;
+import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The parts of etcd-tune.yml on a running cluster, each there and back. */
+@LabTest
+@Tag("maintenance")
+final class TuneIT {
+    /** Of all threads of the member, each once. */
+    private static final String PRIORITIES =
+            """
+            cd "/proc/$(systemctl show -P MainPID etcd)/task" || exit
+            ionice -p * | sort -u
+            cat */stat | cut -d ' ' -f 19 | sort -u
+            """;
+
+    private static TestSite site;
+    private TestRoll roll;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = TestSite.up("it-tune", 3, HostOptions.standard());
+    }
+
+    @BeforeEach
+    void cluster() throws Exception {
+        roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.FILE));
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    @Test
+    void timers_change_in_two_passes_there_and_back_without_an_election_of_their_own()
+            throws Exception {
+        LoadReport felt;
+        try (LoadClient clients = LoadClient.start(roll.load("tune/").perSecond(100))) {
+            succeeds("run", timers(500, 2500));
+            changesNothing(timers(500, 2500));
+            succeeds("run", timers(100, 1000));
+            felt = clients.stop();
+        }
+        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        // One hand-over for each pass.
+        assertThat(felt.leadership().changes()).isEqualTo(4);
+        for (String host : roll.hosts()) {
+            assertThat(
+                            on(
+                                    host,
+                                    "journalctl -u etcd -o cat | grep -o 'heartbeat-interval.*election-timeout[^,]*' | tail -n 5"))
+                    .isEqualTo(
+                            """
+                            heartbeat-interval":"100ms","election-timeout":"1s"
+                            heartbeat-interval":"100ms","election-timeout":"2.5s"
+                            heartbeat-interval":"500ms","election-timeout":"2.5s"
+                            heartbeat-interval":"100ms","election-timeout":"2.5s"
+                            heartbeat-interval":"100ms","election-timeout":"1s"
+                            """);
+        }
+    }
+
+    private static String[] timers(int heartbeat, int election) {
+        return new String[] {
+            "-e",
+            "tune=heartbeat",
+            "-e",
+            "etcd_heartbeat=" + heartbeat,
+            "-e",
+            "etcd_election=" + election
+        };
+    }
+
+    @Test
+    void hosts_put_etcd_and_its_peers_first_without_a_restart_and_back() throws Exception {
+        String traces = "tc qdisc show dev eth0; find /etc/systemd/system | sort";
+        String before = on("etcd1", traces);
+        on("etcd1", "tc qdisc add dev eth0 root handle 7: tbf rate 1gbit burst 1mb latency 1ms");
+        assertThat(tune("plan", "-e", "tune=traffic").out())
+                .contains("another tool manages the queues of eth0: qdisc tbf 7: root");
+        on("etcd1", "tc qdisc del dev eth0 root");
+
+        Map<String, String> processes = roll.processes();
+        succeeds("run", "-e", "tune=disk,traffic");
+        try (LoadClient clients = LoadClient.start(roll.load("traffic/").perSecond(100))) {
+            clients.stop();
+        }
+        for (String host : roll.hosts()) {
+            // Each class, and the packets that it has sent.
+            assertThat(
+                            on(
+                                    host,
+                                    "tc -s class show dev eth0 | awk '/^class/ { c = $3 } /Sent/ { print c, ($4 > 9) }'"))
+                    .isEqualTo("2380:1 1\n2380:2 1\n");
+            assertThat(on(host, PRIORITIES)).isEqualTo("best-effort: prio 0\n-10\n");
+        }
+        changesNothing("-e", "tune=disk,traffic");
+
+        succeeds(
+                "run",
+                "-e",
+                "tune=disk,traffic",
+                "-e",
+                "{etcd_traffic: absent, etcd_priorities: {}}");
+        assertThat(on("etcd1", traces)).isEqualTo(before);
+        assertThat(on("etcd1", PRIORITIES)).isEqualTo("none: prio 0\n0\n");
+        assertThat(roll.processes()).isEqualTo(processes);
+    }
+
+    @Test
+    @Tag("slow")
+    void a_slow_network_gets_longer_timers_and_a_slow_disk_does_not() throws Exception {
+        HostFault network = new HostFault.SlowNetwork(Duration.ofMillis(60));
+        for (String host : roll.hosts()) {
+            HostFaults.inject(roll.host(host), network);
+        }
+        try (LoadClient clients = LoadClient.start(roll.load("slow/").perSecond(20))) {
+            assertThat(succeeds("run", "-e", "tune=heartbeat"))
+                    .containsPattern("the network is slow: a round trip takes 1[2-4][0-9] ms")
+                    .contains(
+                            "+ heartbeat-interval=150 (round trips between members take 100 to 150 ms)");
+            LoadReport felt = clients.stop();
+            assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+            assertThat(felt.leadership().changes()).isEqualTo(1);
+        }
+        changesNothing("-e", "tune=heartbeat");
+        for (String host : roll.hosts()) {
+            HostFaults.undo(roll.host(host), network);
+        }
+
+        HostFault disk = new HostFault.SlowDisk(50_000);
+        HostFaults.inject(roll.host("etcd2"), disk);
+        try (LoadClient clients = LoadClient.start(roll.load("slow/").perSecond(50))) {
+            TimeUnit.SECONDS.sleep(15);
+            clients.stop();
+        }
+        assertThat(succeeds("run", "-e", "tune=heartbeat", "-e", "etcd_heartbeat=150"))
+                .contains("the disk of etcd2 is slow")
+                .contains("longer timers do not cure a slow disk")
+                .contains("0 changed");
+        HostFaults.undo(roll.host("etcd2"), disk);
+    }
+
+    private String on(String host, String script) throws Failure, InterruptedException {
+        return roll.host(host).exec(script).out();
+    }
+
+    private void changesNothing(String... words) throws Failure, InterruptedException {
+        List<String> all = new ArrayList<>(Arrays.asList(words));
+        all.add("--detailed-exitcode");
+        succeeds("plan", all.toArray(String[]::new));
+    }
+
+    private String succeeds(String verb, String... words) throws Failure, InterruptedException {
+        LocalCommand.Result done = tune(verb, words);
+        assertThat(done.status()).as(done.out() + done.err()).isZero();
+        return done.out();
+    }
+
+    private LocalCommand.Result tune(String verb, String... words)
+            throws Failure, InterruptedException {
+        List<String> all = new ArrayList<>(Arrays.asList(words));
+        if (verb.equals("run")) {
+            all.add("-y");
+        }
+        return roll.rappel(
+                verb, Command.PLAYBOOKS.resolve("etcd-tune.yml"), all.toArray(String[]::new));
+    }
+}
