@@ -12,7 +12,6 @@ import dev.rappel.testkit.LabTest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -24,16 +23,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Every shipped playbook, interrupted everywhere. The whole sweep takes hours; system properties
- * narrow it:
- *
- * <ul>
- *   <li>{@code sweep.playbook}, {@code sweep.point}: regular expressions that are searched for in
- *       the names of scenarios and points
- *   <li>{@code sweep.continuation}: {@link SweepMove moves} in lower case, separated by commas
- *   <li>{@code sweep.sample}: this many random trials for each scenario, instead of all
- *   <li>{@code sweep.seed}: chooses those trials, and each point's continuation
- * </ul>
+ * Every shipped playbook, interrupted everywhere. The properties that narrow the sweep are listed
+ * in docs/developing.md.
  */
 @LabTest
 @ExtendWith(SharedLab.class)
@@ -47,9 +38,9 @@ final class InterruptionSweepIT {
         SweepScenario downgrade = scenarios(TestRoll.DOWN.replace(".yml", "")).getFirst();
         SweepTrial.Result result =
                 new SweepTrial(site, downgrade)
-                        .play(SweepMove.RESUME, Optional.of(new SweepMoment.Share(60)));
+                        .play(List.of(SweepMove.RESUME), new SweepMoment.Share(60));
         assertThat(result.findings()).isEmpty();
-        assertThat(result.notes()).singleElement().asString().startsWith("killed at");
+        assertThat(result.interruptions()).isOne();
     }
 
     @TestFactory
@@ -57,7 +48,7 @@ final class InterruptionSweepIT {
         return sweep(
                 "restore|grow|same-ca|step-by-step",
                 new Sweep.Selection(
-                        Pattern.compile(""), SweepMove.AFTER_KILL, OptionalInt.of(1), SEED));
+                        Pattern.compile(""), SweepMove.AFTER_KILL, 1, OptionalInt.of(1), SEED));
     }
 
     @Tag("slow")
@@ -76,6 +67,7 @@ final class InterruptionSweepIT {
                 new Sweep.Selection(
                         Pattern.compile(System.getProperty("sweep.point", "")),
                         moves,
+                        Integer.getInteger("sweep.kills", 1),
                         Stream.ofNullable(Integer.getInteger("sweep.sample"))
                                 .mapToInt(Integer::intValue)
                                 .findFirst(),

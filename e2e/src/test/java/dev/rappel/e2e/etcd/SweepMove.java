@@ -5,15 +5,14 @@ import java.util.Locale;
 
 /** What the operator does in one trial of the sweep. */
 enum SweepMove {
-    /** Nothing goes wrong. The reference run, whose events yield the points. */
-    UNINTERRUPTED,
+
     /** Rappel is killed at a point, and the operator runs the next command of this purpose. */
     RESUME,
     RUN_AGAIN,
     ROLLBACK,
-    /** The playbook is run with {@code -l} and one host, then for all. */
+    /** The playbook is run with {@code -l} and one host. */
     ONE_HOST,
-    /** The inventory also has the host of another cluster, and is then corrected. */
+    /** The inventory also has the host of another cluster. */
     TWO_CLUSTERS,
     /** A saved plan is run, and then run a second time. */
     PLAN_TWICE,
@@ -26,5 +25,10 @@ enum SweepMove {
     /** The name in {@code -Dsweep.continuation}, and the purpose in Rappel's JSON. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether the playbook has run to its end after this slip. */
+    boolean completesPlaybook() {
+        return this == PLAN_TWICE || this == MEMBER_DIES;
     }
 }

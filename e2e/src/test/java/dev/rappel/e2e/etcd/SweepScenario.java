@@ -82,4 +82,13 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
     Path playbook() {
         return Command.PLAYBOOKS.resolve(name.split("/", 2)[0] + ".yml");
     }
+
+    boolean allows(SweepMove move) {
+        return switch (move) {
+            case ROLLBACK -> has(Trait.ROLLS_BACK);
+            // A cluster that is short of members already has none to lose.
+            case MEMBER_DIES -> !has(Trait.OUTAGE) && !has(Trait.DEGRADED);
+            default -> true;
+        };
+    }
 }

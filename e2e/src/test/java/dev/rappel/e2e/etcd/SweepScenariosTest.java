@@ -33,8 +33,8 @@ final class SweepScenariosTest {
         assertThat(SweepPoint.of(new ObjectMapper().readTree(events).valueStream().toList()))
                 .map(SweepPoint::toString)
                 .containsExactly(
-                        "act_started 0.2.0.0 #1 (Snapshot)",
-                        "act_ended 1.0.0.0 #1 (Restart)",
-                        "act_ended 1.0.0.0 #3 (Restart)");
+                        "act_started 0.2.0 Snapshot: , host 1",
+                        "act_ended 1.0.0 Restart: , host 1",
+                        "act_ended 1.0.0 Restart: , host 3");
     }
 }

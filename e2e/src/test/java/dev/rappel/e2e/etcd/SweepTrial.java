@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +22,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One run of a playbook on a new cluster, under the counting client, with one thing going wrong.
+ * Takes a playbook to its end on a new cluster, under the counting client, while things go wrong.
  */
 final class SweepTrial {
     static final String OTHER_CLUSTER_HOST = "etcd5";
 
-    private static final int WRITES_PER_SECOND = 40;
+    private static final int WRITES_PER_SECOND = 10;
     private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(30);
     private static final int STALE = 5;
 
@@ -36,7 +37,8 @@ final class SweepTrial {
     private final SweepOperator operator;
     private final SweepChecks checks;
     private final List<String> notes = new ArrayList<>();
-    private List<JsonNode> firstRunEvents = List.of();
+    private List<JsonNode> lastRunEvents = List.of();
+    private int interruptions;
 
     /** The run whose end state is expected: the playbook's, or its rollback. */
     private List<String> intended;
@@ -45,9 +47,14 @@ final class SweepTrial {
      * What a trial found.
      *
      * @param notes deviations that are no faults, such as a point that the run did not reach
-     * @param events those of the reference run; empty for other moves
+     * @param events those of the run that completed the playbook
      */
-    record Result(long writes, List<String> findings, List<String> notes, List<JsonNode> events) {}
+    record Result(
+            int interruptions,
+            long writes,
+            List<String> findings,
+            List<String> notes,
+            List<JsonNode> events) {}
 
     SweepTrial(TestSite site, SweepScenario scenario) throws Exception {
         SweepChecks.removeLeftovers(site.hosts());
@@ -60,13 +67,25 @@ final class SweepTrial {
     }
 
     /**
-     * @param point where the move happens, for those that happen in the middle of a run
+     * Makes the moves, completes the playbook, and checks the promises.
+     *
+     * @param moves either continuations, one for each kill, or slips; none for an undisturbed run
+     * @param moment when a move happens, for those that happen in the middle of a run
      */
-    Result play(SweepMove move, Optional<SweepMoment> point) throws Exception {
+    Result play(List<SweepMove> moves, SweepMoment moment) throws Exception {
         List<String> original = intended;
         LoadReport report;
-        try (LoadClient client = LoadClient.start(stage.load().perSecond(WRITES_PER_SECOND))) {
-            checks.verify(move.word(), () -> make(move, point));
+        try (LoadClient client =
+                LoadClient.start(stage.load().threads(2, 0).perSecond(WRITES_PER_SECOND))) {
+            checks.verify(
+                    "run",
+                    () -> {
+                        if (SweepMove.AFTER_KILL.containsAll(moves)) {
+                            killAndContinue(moves, moment);
+                        } else {
+                            slip(moves, moment);
+                        }
+                    });
             awaitWrite(client);
             report = client.stop();
         }
@@ -85,44 +104,71 @@ final class SweepTrial {
             checks.secondPlan(intended);
             checks.cleanUp(site);
         }
-        return new Result(report.writes().ok(), checks.findings(), notes, firstRunEvents);
+        return new Result(
+                interruptions, report.writes().ok(), checks.findings(), notes, lastRunEvents);
     }
 
-    private void make(SweepMove move, Optional<SweepMoment> point) throws Exception {
-        switch (move) {
-            case UNINTERRUPTED -> firstRunEvents = succeed(intended).events();
-            case RESUME, RUN_AGAIN, ROLLBACK -> killAndContinue(point.orElseThrow(), move);
-            case ONE_HOST -> limitToOneHost();
-            case TWO_CLUSTERS -> includeOtherCluster();
-            case PLAN_TWICE -> runPlanTwice();
-            case MEMBER_DIES -> loseMember(point.orElseThrow());
+    private void slip(List<SweepMove> slips, SweepMoment moment) throws Exception {
+        for (SweepMove slip : slips) {
+            switch (slip) {
+                case ONE_HOST -> limitToOneHost();
+                case TWO_CLUSTERS -> includeOtherCluster();
+                case PLAN_TWICE -> runPlanTwice();
+                case MEMBER_DIES -> loseMember(moment);
+                case RESUME, RUN_AGAIN, ROLLBACK ->
+                        throw new IllegalArgumentException("not a slip: " + slip);
+            }
+        }
+        if (!slips.getLast().completesPlaybook()) {
+            succeed(intended);
         }
     }
 
-    private void killAndContinue(SweepMoment point, SweepMove move) throws Exception {
-        FaultedRun run = operator.start(intended);
-        Optional<JsonNode> reached = point.await(run);
-        reached.ifPresent(event -> {
-            run.kill();
+    private void killAndContinue(List<SweepMove> continuations, SweepMoment moment)
+            throws Exception {
+        Iterator<SweepMove> remaining = continuations.iterator();
+        List<String> command = intended;
+        Optional<Outcome> killed = Optional.empty();
+        while (true) {
+            FaultedRun run = operator.start(command);
+            Optional<JsonNode> reached = remaining.hasNext() ? moment.await(run) : Optional.empty();
+            reached.ifPresent(_ -> run.kill());
+            Outcome outcome = operator.finish(command, run);
+            if (command.getFirst().equals("resume")) {
+                checks.nothingRepeated(killed.orElseThrow(), outcome);
+            }
+            if (reached.isEmpty()) {
+                assertThat(outcome.exit()).withFailMessage(outcome::toString).isZero();
+                lastRunEvents = outcome.events();
+                return;
+            }
+            SweepMove move = remaining.next();
+            interruptions++;
             notes.add(
-                    "killed at %s on %s (%s)"
+                    "killed at %s on %s (%s), then %s"
                             .formatted(
-                                    SweepPoint.key(event),
-                                    event.path("host").asText(),
-                                    event.path("title").asText()));
-        });
-        Outcome killed = operator.finish(intended, run);
-        if (reached.isEmpty()) {
-            assertThat(killed.exit()).withFailMessage(killed::toString).isZero();
-            notes.add("the run ended without reaching the point");
-            return;
+                                    reached.get().path("event").asText(),
+                                    reached.get().path("host").asText(),
+                                    reached.get().path("title").asText(),
+                                    move.word()));
+            Optional<List<String>> next = nextCommand(outcome, move);
+            if (next.isEmpty()) {
+                notes.add("the run ended before it was killed");
+                return;
+            }
+            command = next.get();
+            killed = Optional.of(outcome);
         }
+    }
 
+    /**
+     * The command that {@code rappel status} offers for this move; empty if the run is complete.
+     */
+    private Optional<List<String>> nextCommand(Outcome killed, SweepMove move) throws Exception {
         Outcome status = operator.status(killed);
         String state = status.events().getLast().path("state").asText();
         if (state.equals("done")) {
-            notes.add("the run ended before it was killed");
-            return;
+            return Optional.empty();
         }
         assertThat(state).as(killed.toString()).isEqualTo("interrupted");
         Optional<List<String>> offered = status.next(move);
@@ -141,10 +187,7 @@ final class SweepTrial {
         if (move == SweepMove.ROLLBACK && offered.isPresent()) {
             intended = next;
         }
-        Outcome continued = succeed(next);
-        if (next.getFirst().equals("resume")) {
-            checks.nothingRepeated(killed, continued);
-        }
+        return Optional.of(next);
     }
 
     private String withInputs(String argument) {
@@ -160,7 +203,6 @@ final class SweepTrial {
         List<String> limited = new ArrayList<>(intended);
         limited.addAll(List.of("-l", "etcd2"));
         notes.add("the limited run exited with " + operator.run(limited).exit());
-        succeed(intended);
     }
 
     private void includeOtherCluster() throws Exception {
@@ -186,7 +228,6 @@ final class SweepTrial {
         assertThat(Untouched.of(otherHost).equals(before))
                 .as("the other cluster's host is untouched")
                 .isTrue();
-        succeed(intended);
     }
 
     private void runPlanTwice() throws Exception {
@@ -194,7 +235,7 @@ final class SweepTrial {
         plan.addAll(List.of("--out", "saved.json"));
         succeed(plan);
         List<String> saved = List.of("run", "saved.json");
-        succeed(saved);
+        lastRunEvents = succeed(saved).events();
         Outcome second = operator.run(saved);
         assertThat(second.exit()).as(second.toString()).isIn(0, STALE);
         assertThat(second.changedHosts() && !scenario.has(Trait.REPEATS))
