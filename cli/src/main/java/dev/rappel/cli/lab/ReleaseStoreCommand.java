@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
             "",
             "A release comes from the store, else from the folder or mirror that RAPPEL_RELEASES names, else from",
             "etcd's own downloads, else from a build of etcd's published Go modules (3.5.33, 3.5.36, 3.6.14, 3.6.17,",
-            "3.7.1, 3.7.4).",
+            "3.6.18, 3.7.1, 3.7.4, 3.7.5).",
             "Example: rappel lab releases 3.5.33 3.4.45"
         })
 final class ReleaseStoreCommand implements Callable<Integer> {

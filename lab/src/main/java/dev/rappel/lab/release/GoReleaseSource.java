@@ -31,8 +31,10 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
                     new EtcdVersion(3, 5, 36),
                     new EtcdVersion(3, 6, 14),
                     new EtcdVersion(3, 6, 17),
+                    new EtcdVersion(3, 6, 18),
                     new EtcdVersion(3, 7, 1),
-                    new EtcdVersion(3, 7, 4));
+                    new EtcdVersion(3, 7, 4),
+                    new EtcdVersion(3, 7, 5));
 
     /** The programs by their names, with the folder of etcd's sources that each is made from. */
     private static final Map<String, String> PROGRAMS =

@@ -41,8 +41,8 @@ final class ReleaseStoreTest {
                 .containsExactly(
                         "the store " + store.folder + ": not there",
                         "etcd's own downloads (127.0.0.1:1): 127.0.0.1:1 takes no connection",
-                        "a build from etcd's Go modules: only 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.7.1,"
-                                + " 3.7.4 are pinned",
+                        "a build from etcd's Go modules: only 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18,"
+                                + " 3.7.1, 3.7.4, 3.7.5 are pinned",
                         "Debian's packages: they have 3.4.23 only");
         assertThat(failure.help())
                 .isEqualTo(
@@ -51,7 +51,7 @@ final class ReleaseStoreTest {
                                 + store.folder
                                 + "/v3.4.45, or set RAPPEL_RELEASES to a folder or mirror that has"
                                 + " both; without them there are 3.4.23, 3.5.33, 3.5.36, 3.6.14,"
-                                + " 3.6.17, 3.7.1, 3.7.4");
+                                + " 3.6.17, 3.6.18, 3.7.1, 3.7.4, 3.7.5");
     }
 
     @Test
