@@ -12,5 +12,5 @@ reply: |
 acts:
   - kind: CREATE
     subject: '/srv/current'
-    description: 'link → /srv/v 2'
+    description: 'link → /srv/v 2, root:root'
 undo: steps

@@ -8,4 +8,4 @@ acts:
   - kind: CREATE
     subject: user app
     description: "new\nhome /srv/app/"
-  - {kind: CREATE, subject: /srv/app, description: new}
+  - {kind: CREATE, subject: /srv/app, description: "new, app:app"}

@@ -8,4 +8,4 @@ acts:
   - kind: CREATE
     subject: user app
     description: "new\nnumber 1500\nshell /bin/sh\ngroups adm,docker\npassword"
-  - {kind: CREATE, subject: /home/app, description: new}
+  - {kind: CREATE, subject: /home/app, description: "new, app:app"}

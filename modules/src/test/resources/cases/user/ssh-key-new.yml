@@ -6,4 +6,4 @@ reply: |
   home=there
 undo: steps
 acts:
-  - {kind: CREATE, subject: /srv/app/.ssh/id_ed25519, description: new}
+  - {kind: CREATE, subject: /srv/app/.ssh/id_ed25519, description: "new, 0600, app:app"}

@@ -43,6 +43,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
      * @param password whether the wanted password is the present one
      * @param sshKey the public key where the wanted file is there
      * @param sshFolder whether that file's folder is there
+     * @param sharedGroup the default primary group of a new user; empty if it is named after the
+     *     user
      */
     public record User(
             boolean root,
@@ -52,7 +54,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             boolean home,
             boolean password,
             Optional<String> sshKey,
-            boolean sshFolder) {}
+            boolean sshFolder,
+            Optional<String> sharedGroup) {}
 
     /** The user as {@code /etc/passwd} has it, its first group by name. */
     public record Entry(
@@ -149,7 +152,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 said.containsKey("home"),
                 said.containsKey("password"),
                 Optional.ofNullable(said.get("key")),
-                said.containsKey("ssh"));
+                said.containsKey("ssh"),
+                Optional.ofNullable(said.get("shared_group")));
     }
 
     private static Set<String> names(Map<String, String> said, String kind) {
@@ -162,10 +166,13 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     /** Groups of earlier tasks will be there. */
     @Override
     public User predict(User observed, ModuleCall<UserArguments> call, List<Act> earlier) {
+        Set<String> created =
+                earlier.stream()
+                        .flatMap(act -> act.effects(GroupModule.GroupMade.class))
+                        .map(GroupModule.GroupMade::name)
+                        .collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(observed.missing());
-        earlier.stream()
-                .flatMap(act -> act.effects(GroupModule.GroupMade.class))
-                .forEach(made -> missing.remove(made.name()));
+        missing.removeAll(created);
         return new User(
                 observed.root(),
                 observed.entry(),
@@ -174,7 +181,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 observed.home(),
                 observed.password(),
                 observed.sshKey(),
-                observed.sshFolder());
+                observed.sshFolder(),
+                observed.sharedGroup().filter(_ -> !created.contains(call.args().name())));
     }
 
     /** Tasks that give files to a new user cannot be planned before it is there. */
@@ -279,8 +287,11 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             acts.add(act(kind, args, String.join("\n", options.texts), steps));
         }
         String home = home(state, args);
+        String ownership = args.name() + ":" + primaryGroup(state, args);
         if (args.createHome() && !state.home()) {
-            acts.add(Act.quiet(Act.Kind.CREATE, home, "new", step(args, "home", home)));
+            acts.add(
+                    Act.quiet(
+                            Act.Kind.CREATE, home, "new, " + ownership, step(args, "home", home)));
         }
         SshKeyGenerationArguments key = args.sshKey();
         if (key.generateSshKey() && state.sshKey().isEmpty()) {
@@ -292,9 +303,20 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                             key.sshKeyType().word(),
                             key.sshKeyBits().map(bits -> "" + bits).orElse(""),
                             key.sshKeyComment().orElse(""));
-            acts.add(Act.quiet(Act.Kind.CREATE, key.in(home), "new", made));
+            acts.add(Act.quiet(Act.Kind.CREATE, key.in(home), "new, 0600, " + ownership, made));
         }
         return acts;
+    }
+
+    /** The user's primary group once the task is done. */
+    private static String primaryGroup(User state, UserArguments args) {
+        return args.group()
+                .or(() ->
+                        state.entry()
+                                .map(entry ->
+                                        entry.group().isEmpty() ? entry.gid() : entry.group()))
+                .or(state::sharedGroup)
+                .orElse(args.name());
     }
 
     private static String home(User state, UserArguments args) {

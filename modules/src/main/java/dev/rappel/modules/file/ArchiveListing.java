@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,21 @@ import java.util.stream.Stream;
  * The entries of an archive.
  *
  * @param sha256 of what all its files hold, one after the other
+ * @param owners the distinct owners of a tar's entries; none for a zip
  */
-record ArchiveListing(List<Entry> entries, String sha256) {
+record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
+    static final ArchiveListing EMPTY = new ArchiveListing(List.of(), "", List.of());
+
+    /**
+     * An owner as a tar records it. tar restores the name if the host knows it, and else the id.
+     */
+    record Owner(String user, String uid, String group, String gid) {}
+
+    private static final Pattern NAMED_LINE =
+            Pattern.compile("named \\S+ ([^/]+)/(.+?) +\\d+ \\S+ \\S+ (\".*)");
+    private static final Pattern NUMERIC_LINE =
+            Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ (\".*)");
+
     /**
      * One entry.
      *
@@ -101,9 +115,35 @@ record ArchiveListing(List<Entry> entries, String sha256) {
                     entries.add(entry);
                 }
             }
-            sha256 = line;
+            if (!line.startsWith("named ")) {
+                sha256 = line;
+            }
         }
-        return new ArchiveListing(List.copyOf(entries), sha256.split(" ", 2)[0]);
+        return new ArchiveListing(
+                List.copyOf(entries), sha256.split(" ", 2)[0], zip ? List.of() : owners(printed));
+    }
+
+    /** Pairs the ids of the first listing with the names of the second, by entry. */
+    private static List<Owner> owners(String printed) {
+        Map<String, Matcher> namesByEntry = new HashMap<>();
+        printed.lines()
+                .map(NAMED_LINE::matcher)
+                .filter(Matcher::matches)
+                .forEach(line -> namesByEntry.put(line.group(3), line));
+        Map<String, Owner> ownersByIds = new LinkedHashMap<>();
+        for (Matcher line :
+                printed.lines().map(NUMERIC_LINE::matcher).filter(Matcher::matches).toList()) {
+            String uid = line.group(1);
+            String gid = line.group(2);
+            Matcher names = namesByEntry.get(line.group(3));
+            if (names == null) {
+                ownersByIds.putIfAbsent(uid + ":" + gid, new Owner(uid, uid, gid, gid));
+            } else {
+                ownersByIds.put(
+                        uid + ":" + gid, new Owner(names.group(1), uid, names.group(2), gid));
+            }
+        }
+        return List.copyOf(ownersByIds.values());
     }
 
     /** The name without {@code ./} before it and slashes after it. */

@@ -11,12 +11,15 @@ final class ArchiveScripts {
 
     /**
      * Lists an archive: $1 and what follows are tar's words from the archive on. Names come as they
-     * are in it, with all that leads out of a folder, and in C's quotes.
+     * are in it, with all that leads out of a folder, and in C's quotes. The pass that hashes the
+     * content lists one entry per owner again, by name.
      */
     static final String LIST_TAR =
             """
+            exec 4>&1
             tar --numeric-owner --quoting-style=c --show-transformed-names -Ptvf "$@" || exit
-            tar -xOf "$@" | sha256sum
+            { tar --quoting-style=c --show-transformed-names -xvvOf "$@" 2>&3 | sha256sum >&4; } 3>&1 |
+              sort -u -k 2,2 | sed 's/^/named /'
             """;
 
     /** The same for unzip, which knows names that are not ASCII only by the locale. */
@@ -35,20 +38,27 @@ final class ArchiveScripts {
             """;
 
     /**
-     * $1 folder, $2 owner or empty, $3 group or empty, then names in the folder. Tells whether it
-     * may be written to, its path without links, and the numbers of owner and group; then of each
-     * name that is there type and mode, owner, group, size, time and name, and of links besides
-     * what type they lead to, their target and name. Find takes a while for each name, stat does
-     * not.
+     * $1 folder, $2 owner or empty, $3 group or empty, $4 a line {@code user:uid:group:gid} for
+     * each owner in the archive, then names in the folder. Prints who would own new files; whether
+     * the folder may be written to, its path without links, and the numbers of owner and group;
+     * then of each name that is there type and mode, owner, group, size, time and name, and of
+     * links besides what type they lead to, their target and name. Find takes a while for each
+     * name, stat does not.
      */
     static final String LOOK =
             """
+            name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }
+            echo "creator $(name_of passwd "$(id -u)" "$(id -u)"):$(name_of group "$(id -g)" "$(id -g)")"
+            [ "$(id -u)" != 0 ] || echo "restored $(printf '%s' "$4" | while IFS=: read -r user uid group gid; do
+              printf '%s:%s/' "$(name_of passwd "$user" "$uid")" "$(name_of group "$group" "$gid")"
+            done)"
             cd -- "$1" 2>/dev/null || { echo none; exit 0; }
+            [ ! -g . ] || echo "setgid $(name_of group "$(stat -c %g .)" "$(stat -c %g .)")"
             [ ! -w . ] || echo writable
             echo "at $(printf '%s' "$(pwd -P)" | base64 | tr -d '\\n')"
             [ -z "$2" ] || echo "owner $(id -u -- "$2" 2>/dev/null || echo "$2")"
             [ -z "$3" ] || echo "group $({ getent group "$3" || echo "::$3"; } | cut -d: -f3)"
-            shift 3
+            shift 4
             echo "there $(printf './%s\\0' "$@" |
               xargs -0 -r stat --printf '%f\\0%u\\0%g\\0%s\\0%y\\0%n\\0' -- 2>/dev/null | base64 | tr -d '\\n')"
             echo "links $(for f do [ ! -L "$f" ] || printf './%s\\0' "$f"; done |

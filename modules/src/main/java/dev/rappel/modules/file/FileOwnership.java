@@ -113,9 +113,12 @@ record FileOwnership(
 
     /** The mode, owner and group of a new file, as a plan shows them. */
     static String describe(PathEntry.Owned owned) {
-        return FileMode.octal(owned.mode())
-                + ", "
-                + owned.user()
+        return FileMode.octal(owned.mode()) + ", " + names(owned);
+    }
+
+    /** Returns {@code owner:group}. */
+    static String names(PathEntry.Owned owned) {
+        return owned.user()
                 + ":"
                 + (owned.group().isEmpty() ? Long.toString(owned.gid()) : owned.group());
     }

@@ -44,10 +44,14 @@ record NearestParent(
     /** Returns this directory after it has been given these permissions. */
     NearestParent with(PathEntry.Owned owned) {
         Optional<PathState.Account> group =
-                (owned.mode() & SETGID) == 0
+                !isSetgid(owned)
                         ? Optional.empty()
                         : Optional.of(new PathState.Account(-1, owned.gid(), "", owned.group()));
         return new NearestParent(
                 path, isFolder, mayWrite, onlyOwn, immutable, mounted, free, group);
+    }
+
+    static boolean isSetgid(PathEntry.Owned owned) {
+        return (owned.mode() & SETGID) != 0;
     }
 }

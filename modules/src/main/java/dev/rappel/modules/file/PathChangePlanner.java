@@ -190,12 +190,14 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                         : state.own(0777);
         PathEntry.Owned then =
                 words.isEmpty() ? args.rights().on(now, state).mode(now.mode()) : owned;
-        if (now.uid() != then.uid() || now.gid() != then.gid()) {
-            if (words.isEmpty()) {
-                said.addAll(FileOwnership.differences(now, then));
-            } else {
-                said.add(then.user() + ":" + then.group());
-            }
+        boolean chown = now.uid() != then.uid() || now.gid() != then.gid();
+        if (words.isEmpty()) {
+            said.addAll(FileOwnership.differences(now, then));
+        } else if (chown || !(state.at() instanceof PathEntry.Link)) {
+            said.add(FileOwnership.names(then));
+        }
+        // Whether a new link inherits a setgid directory's group depends on where it is staged.
+        if (chown || (!words.isEmpty() && state.above().inheritedGroup().isPresent())) {
             Optional<FileOwnership.Obstacle> forbidden =
                     FileOwnership.forbidden(path, now, then, state);
             if (forbidden.isPresent()) {

@@ -94,7 +94,8 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                         List.of(
                                                 args.dest(),
                                                 args.owner().orElse(""),
-                                                args.group().orElse("")),
+                                                args.group().orElse(""),
+                                                UnpackedOwnership.query(archive)),
                                         archive.names())));
         return seen.folder().isPresent() && seen.rightAsFarAsSeen(args)
                 ? seen.comparedTo(
@@ -112,20 +113,28 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     public UnpackedState predict(
             UnpackedState observed, ModuleCall<UnarchiveArguments> call, List<Act> earlier) {
         HostPath folder = call.args().folder();
-        boolean made =
-                observed.folder().isEmpty()
-                        && earlier.stream()
-                                .flatMap(act -> act.effects(FileEffect.FolderMade.class))
-                                .anyMatch(effect -> effect.path().isIn(folder));
+        List<FileEffect.FolderMade> made =
+                earlier.stream()
+                        .flatMap(act -> act.effects(FileEffect.FolderMade.class))
+                        .filter(effect -> effect.path().isIn(folder))
+                        .toList();
+        Optional<String> inheritedGroup =
+                made.stream()
+                        .filter(effect -> effect.path().equals(folder))
+                        .map(FileEffect.FolderMade::rights)
+                        .filter(NearestParent::isSetgid)
+                        .map(PathEntry.Owned::group)
+                        .findFirst();
         UnpackedState state =
-                made
+                observed.folder().isEmpty() && !made.isEmpty()
                         ? new UnpackedState(
                                 observed.archive(),
                                 Optional.of(folder),
                                 true,
                                 Map.of(),
                                 false,
-                                false)
+                                false,
+                                observed.ownership().inheriting(inheritedGroup))
                         : observed;
         Set<HostPath> paths = state.paths().collect(Collectors.toSet());
         return earlier.stream().anyMatch(act -> touches(act, paths)) ? state.decidedLater() : state;
@@ -177,9 +186,11 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                 state.archive().entries().stream().filter(e -> e.type() != 'd').count() - replaced;
         String words =
                 "unpacks %s: %s new, %s replaced"
-                        .formatted(args.archive(), fresh, replaced)
-                        .replace(" 0 new,", "")
-                        .replace(", 0 replaced", "");
+                                .formatted(args.archive(), fresh, replaced)
+                                .replace(" 0 new,", "")
+                                .replace(", 0 replaced", "")
+                        + ", "
+                        + state.ownership().describe(args);
         return new Change.Some<>(
                 List.of(
                         Act.quiet(

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param there what is there by the archive's names, and the folders above them
  * @param same whether the files hold what the archive's hold
  * @param later whether earlier tasks of a plan decide what is there
+ * @param ownership who would own the unpacked files
  */
 record UnpackedState(
         ArchiveListing archive,
@@ -32,26 +33,29 @@ record UnpackedState(
         boolean writable,
         Map<String, Present> there,
         boolean same,
-        boolean later) {
+        boolean later,
+        UnpackedOwnership ownership) {
     /** Nothing is to be unpacked. */
     static final UnpackedState NOT_NEEDED =
             new UnpackedState(
-                    new ArchiveListing(List.of(), ""),
+                    ArchiveListing.EMPTY,
                     Optional.empty(),
                     false,
                     Map.of(),
                     true,
-                    false);
+                    false,
+                    UnpackedOwnership.UNKNOWN);
 
     /** The archive is not on the host. */
     static final UnpackedState NO_ARCHIVE =
             new UnpackedState(
-                    new ArchiveListing(List.of(), ""),
+                    ArchiveListing.EMPTY,
                     Optional.empty(),
                     false,
                     Map.of(),
                     false,
-                    false);
+                    false,
+                    UnpackedOwnership.UNKNOWN);
 
     private static final int TYPE = 0170000;
     private static final int FILE = 0100000;
@@ -86,7 +90,14 @@ record UnpackedState(
             said.put(words[0], words.length > 1 ? words[1] : "");
         }
         if (said.containsKey("none")) {
-            return new UnpackedState(archive, Optional.empty(), false, Map.of(), false, false);
+            return new UnpackedState(
+                    archive,
+                    Optional.empty(),
+                    false,
+                    Map.of(),
+                    false,
+                    false,
+                    UnpackedOwnership.parse(said));
         }
         if (!said.containsKey("links")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot look at the folder")
@@ -118,7 +129,8 @@ record UnpackedState(
                 said.containsKey("writable"),
                 there,
                 false,
-                false);
+                false,
+                UnpackedOwnership.parse(said));
     }
 
     /** Fields that each end with a NUL; the last one of so many is a name after {@code ./}. */
@@ -139,17 +151,17 @@ record UnpackedState(
     /** The same with the answer to {@link ArchiveScripts#SUM}. */
     UnpackedState comparedTo(ScriptResult sum) {
         boolean equal = sum.ok() && sum.out().startsWith(archive.sha256());
-        return new UnpackedState(archive, folder, writable, there, equal, later);
+        return new UnpackedState(archive, folder, writable, there, equal, later, ownership);
     }
 
     /** The folder after the archive was unpacked. */
     UnpackedState unpacked() {
-        return new UnpackedState(archive, folder, true, there, true, false);
+        return new UnpackedState(archive, folder, true, there, true, false, ownership);
     }
 
     /** The same folder, if it is there, once earlier tasks have made what only they know. */
     UnpackedState decidedLater() {
-        return new UnpackedState(archive, folder, writable, there, false, true);
+        return new UnpackedState(archive, folder, writable, there, false, true, ownership);
     }
 
     /** All names of the archive as paths of the host. */

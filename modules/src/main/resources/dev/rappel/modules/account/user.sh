@@ -28,6 +28,11 @@ look) # hash, home, file of an SSH key or nothing, groups that must be there
   # 2 is for an entry that is not there: getent(1).
   case $rc in 0 | 2) ;; *) exit $rc ;; esac
   echo "passwd=$l"
+  # Without user groups, as on SUSE, useradd gives a new user a shared primary group.
+  if [ -z "$l" ] && ! getent group "$n" > /dev/null && ! setting USERGROUPS_ENAB | grep -qi '^yes'; then
+    g=$(useradd -D 2>/dev/null | sed -n 's/^GROUP=//p')
+    [ -z "$g" ] || echo "shared_group=$(getent group "$g" | cut -d : -f 1)"
+  fi
   l=${l#*:*:*:}
   echo "group=$(getent group "${l%%:*}" | cut -d : -f 1)"
   l=${l#*:*:} home=${home:-${l%%:*}}

@@ -428,7 +428,8 @@ class FilesHereTest {
                         host,
                         file,
                         path("current", FileArguments.State.LINK, Optional.of("v 1"), ""));
-        assertThat(first.acts().getFirst().description()).isEqualTo("link → v 1");
+        assertThat(first.acts().getFirst().description())
+                .isEqualTo("link → v 1, " + ownership(folder));
         var second =
                 Rounds.run(
                         host,

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -125,7 +126,7 @@ class UnarchiveHereTest {
         Path archive = tar(TREE, how + " a.tar app/deep/er/file app/bin app/a* app/[elns]*");
         ModuleCall<UnarchiveArguments> call = sent(archive, ", extra_opts: [--strip-components=1]");
         var round = Rounds.run(host, module, call);
-        assertThat(round.acts().getFirst().description()).endsWith("a.tar: 6 new");
+        assertThat(round.acts().getFirst().description()).contains("a.tar: 6 new, ");
         assertThat(state())
                 .contains("f 750 bin/run", "l 777 link bin/run", "d 755 empty", "\none\n")
                 .doesNotContain("rappel");
@@ -142,7 +143,7 @@ class UnarchiveHereTest {
         String before = state();
         Path archive = tar(TREE, "-cf a.tar -C app .");
         var round = Rounds.run(host, module, sent(archive, ", mode: '0640'"));
-        assertThat(round.acts().getFirst().description()).endsWith("a.tar: 4 new, 2 replaced");
+        assertThat(round.acts().getFirst().description()).contains("a.tar: 4 new, 2 replaced, ");
         assertThat(state()).contains("f 640 bin/run", "d 755 bin", "d 750 empty", "f 644 own/file");
         Files.writeString(dest.resolve("empty/used"), "");
         Rounds.undo(host, round.undo());
@@ -187,6 +188,25 @@ class UnarchiveHereTest {
         Rounds.undo(host, round.undo());
         assertThat(dest.resolve("app/bin/run")).hasContent("two\n");
         assertThat(archive).exists();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--owner=daemon:4321 --group=daemon:4321",
+                "'--owner=no such user:4321' --group=nobody-knows:1",
+                "--owner=daemon --group=daemon --numeric-owner"
+            })
+    void the_plan_shows_the_owner_and_group_that_the_files_get(String recorded) throws Exception {
+        Path archive = tar("touch file", recorded + " -cf a.tar file");
+        for (String options :
+                List.of("", ", extra_opts: [--no-same-owner]", ", extra_opts: [--numeric-owner]")) {
+            var round = Rounds.run(host, module, sent(archive, options));
+
+            assertThat(round.acts().getFirst().description())
+                    .endsWith("1 new, " + sh("find file -printf %u:%g", dest));
+            Rounds.undo(host, round.undo());
+        }
     }
 
     @Test
