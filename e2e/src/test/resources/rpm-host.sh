@@ -19,6 +19,7 @@ printf '[lab]\nname=lab\nbaseurl=file:///srv/rpms\ngpgcheck=0\n' | tee /etc/zypp
 cat > /usr/local/bin/add-rpms <<'END'
 #!/bin/sh
 # Publishes versions of a package that ships a service of the same name. $1 name, then versions.
+# OBSOLETES names a package that it replaces.
 set -eu
 name=$1
 shift
@@ -30,6 +31,7 @@ Release: 1
 Summary: test
 License: MIT
 BuildArch: noarch
+${OBSOLETES:+Obsoletes: $OBSOLETES}
 %description
 test
 %install

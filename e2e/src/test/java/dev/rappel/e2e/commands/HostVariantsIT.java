@@ -151,6 +151,54 @@ final class HostVariantsIT {
     }
 
     @Test
+    void the_plan_shows_the_ownership_of_unpacked_files_links_and_homes() throws Exception {
+        exec(
+                "cd /tmp && touch unpacked && tar --owner=daemon:77 --group=adm:77 -cf /tmp/a.tar unpacked");
+
+        String plan =
+                run(
+                        0,
+                        "file: {path: /srv/app, state: directory, group: staff, mode: '2775'}",
+                        "file: {path: /srv/app/link, state: link, src: unpacked}",
+                        "unarchive: {host_src: /tmp/a.tar, dest: /srv/app, owner: sync}",
+                        "user: {name: own, generate_ssh_key: true, ssh_key_type: ed25519}");
+        exec("sed -i 's/^USERGROUPS_ENAB.*/USERGROUPS_ENAB no/' /etc/login.defs");
+
+        assertThat(plan)
+                .contains(
+                        "link → unpacked, root:root",
+                        "1 new, sync:adm",
+                        "new, own:own",
+                        "new, 0600, own:own");
+        assertThat(run(0, "user: {name: shared}")).contains("new, shared:users");
+        assertThat(
+                        exec("stat -c %U:%G /srv/app/* /home/own /home/own/.ssh/id_ed25519 /home/shared")
+                                .lines())
+                .containsExactly("root:root", "sync:adm", "own:own", "own:own", "shared:users");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dnf", "zypper"})
+    void an_obsoleted_package_is_planned_as_removed_and_comes_back_in_a_rollback(String tool)
+            throws Exception {
+        usePackageTool(tool);
+        exec(
+"""
+set -e
+add-rpms app 1.0
+OBSOLETES=app add-rpms successor 2.0
+rpm -i /srv/rpms/noarch/app-1.0-1.noarch.rpm
+systemctl daemon-reload
+systemctl start app
+""");
+
+        assertThat(run(8, "package: {name: successor, update_cache: true}", FAILING_TASK))
+                .contains("successor 2.0-1 (new)", "app 1.0-1 → removed", "stops app.service");
+        assertThat(versions("app")).containsExactly("1.0");
+        assertThat(versions("successor")).isEmpty();
+    }
+
+    @Test
     void missing_directories_of_a_sysctl_file_are_created_and_rolled_back() throws Exception {
         String task =
                 "sysctl: {name: %s, value: 1, reload: false, sysctl_file: /srv/new/sysctl.d/50.conf}";

@@ -112,6 +112,11 @@ public record PackagePlan(
     /** A line of dnf's table: name, architecture, version, repository. */
     private static final Pattern TABLE = Pattern.compile(" (\\S+)\\s+(\\S+)\\s+(\\S+)\\s+\\S+.*");
 
+    /** The line below a row: {@code name.arch version}; dnf 5 has the columns of a row. */
+    private static final Pattern REPLACING =
+            Pattern.compile(
+                    " {2,}replacing\\s+(?:(\\S+)\\.\\w+ (\\S+)\\s*|(\\S+)\\s+\\S+\\s+(\\S+).*)");
+
     private static final Pattern XML =
             Pattern.compile("<(/?to-[a-z-]+|solvable)\\b([^>]*)>|<install-summary|<search-result");
 
@@ -223,11 +228,12 @@ public record PackagePlan(
 
     /**
      * A table with a heading for each kind of change. A long name has a line of its own, with the
-     * rest of its columns on the next one; dnf 5 has a line below for each package that is
-     * replaced.
+     * rest of its columns on the next one; obsoleted packages have a line below their successor,
+     * and with dnf 5 the old versions of upgraded packages too.
      */
     private static List<Changed> dnf(List<String> lines, Map<String, String> installed) {
         List<Changed> changes = new ArrayList<>();
+        List<Changed> replaced = new ArrayList<>();
         String heading = "";
         String name = "";
         for (String line : lines) {
@@ -240,7 +246,10 @@ public record PackagePlan(
                 // Such as "Skipping packages with broken dependencies:", or the summary.
                 heading = "";
                 continue;
-            } else if (heading.isEmpty() || line.strip().startsWith("replacing ")) {
+            } else if (heading.isEmpty()) {
+                continue;
+            } else if (line.matches(" {2,}replacing .*")) {
+                replacedPackage(line).ifPresent(replaced::add);
                 continue;
             } else if (line.matches(" \\S+\\s*")) {
                 name = line.stripTrailing();
@@ -262,7 +271,26 @@ public record PackagePlan(
                                 gone ? Optional.empty() : Optional.of(version)));
             }
         }
+        Set<String> listed =
+                changes.stream()
+                        .filter(change -> change.before().isPresent())
+                        .map(Changed::name)
+                        .collect(Collectors.toSet());
+        replaced.stream().filter(change -> !listed.contains(change.name())).forEach(changes::add);
         return changes;
+    }
+
+    private static Optional<Changed> replacedPackage(String line) {
+        Matcher row = REPLACING.matcher(line);
+        if (!row.matches()) {
+            return Optional.empty();
+        }
+        int name = row.group(1) != null ? 1 : 3;
+        return Optional.of(
+                new Changed(
+                        row.group(name),
+                        Optional.of(row.group(name + 1).replaceFirst("^0:", "")),
+                        Optional.empty()));
     }
 
     private static List<Changed> zypper(String xml) {

@@ -197,7 +197,9 @@ look_dnf() {
   ! asks || refresh || exit
   plan=$(dnf_ --assumeno) || exit
   printf '%s\ncan be had\n' "$plan"
-  all=$(printf '%s\n' "$plan" | sed -n 's/^ \([A-Za-z0-9][^ ]*\).*/\1/p')
+  # The table's rows, and what they replace: "NAME.ARCH VERSION" before dnf 5, and a whole row since.
+  all=$(printf '%s\n' "$plan" | sed -n -e 's/^ \([A-Za-z0-9][^ ]*\).*/\1/p' \
+    -e 's/^   *replacing  *\([^ ]*\)\.[^. ]* [^ ]* *$/\1/p' -e 's/^   *replacing  *\([^ ]*\).*/\1/p' | sort -u)
   [ -n "$all" ] || return 0
   rpm -q --qf 'rpm %{NAME} %|EPOCH?{%{EPOCH}:}:{}|%{VERSION}-%{RELEASE}\n' $all
   [ "$there" = ' *' ] || $tool -q repoquery --showduplicates --qf '%{name} | %{evr}\n' $all 2>/dev/null
@@ -230,6 +232,7 @@ back() {
   [ -n "$old$gone$rest" ] || return 0
   n=0
   while [ -n "$(busy)" ] && [ $n -lt 600 ]; do n=$((n + 1)); sleep 1; done
+  # A removed package may have been obsoleted by a new one, which must go in the transaction that brings it back.
   case $tool in
   apt)
     dpkg --force-confold --configure -a || return
@@ -241,15 +244,23 @@ back() {
     [ -z "$auto" ] || apt-mark auto $auto
     ;;
   zypper)
-    [ -z "$old" ] || zypper --non-interactive install --oldpackage $old || return
+    if [ -n "$removed" ] && [ -n "$old" ]; then
+      for n in $gone; do old="$old -$n"; done
+      gone=
+    fi
+    [ -z "$old" ] || zypper --non-interactive install --oldpackage -- $old || return
     [ -z "$gone" ] || zypper --non-interactive remove $gone
     ;;
   *)
+    swap=
+    [ -z "$removed" ] || [ -z "$gone" ] || swap=--setopt=obsoletes=0
+    [ -z "$swap" ] || [ "$tool" = yum ] || swap="$swap --allowerasing"
     for n in $old; do
       verb=install
       case "$removed " in *" $n "*) ;; *) ! has "${n%%=*}" || verb=downgrade ;; esac
       # With a limit, restoring one kernel would remove another.
-      "$tool" -y --setopt=installonly_limit=0 "$verb" "${n%%=*}-${n#*=}" || return
+      # shellcheck disable=SC2086 # options
+      "$tool" -y --setopt=installonly_limit=0 $swap "$verb" "${n%%=*}-${n#*=}" || return
     done
     [ -z "$gone" ] || $tool -y remove $(echo "$gone" | tr = -)
     ;;

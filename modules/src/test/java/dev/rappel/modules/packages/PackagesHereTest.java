@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script for packages, with tools of the test's own that only take notes. */
 class PackagesHereTest {
@@ -213,6 +215,33 @@ class PackagesHereTest {
         tool("dnf", "printf 'Upgrading:\\n tool noarch 2.0-1 lab 1 k\\n'");
         assertThat(plannedWithActiveUnits("{name: ['*'], state: latest}").effects(Disruption.class))
                 .isEqualTo(ofShippedUnits(Disruption.Extent.UNKNOWN));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "     replacing  tool-1.x.noarch 1.0-1.el9",
+                "   replacing next noarch 1.0-1 lab 1.0 KiB\n   replacing tool-1.x noarch 0:1.0-1.el9 lab 1.0 KiB"
+            })
+    void a_package_that_dnf_obsoletes_is_removed_and_its_units_stop(String replacing)
+            throws Exception {
+        Files.delete(folder.resolve("dpkg/status"));
+        tool(
+                "rpm",
+                "case \"$*\" in '-ql tool-1.x') "
+                        + SHIPPED_FILES
+                        + " ;; *) echo rpm next 1.0-1 ;; esac");
+        tool("dnf", "printf 'Upgrading:\\n next noarch 2.0-1 lab 1 k\\n" + replacing + "\\n'");
+
+        Act act = plannedWithActiveUnits("{name: ['*'], state: latest}");
+
+        assertThat(act.description().lines())
+                .startsWith(
+                        "next 1.0-1 → 2.0-1",
+                        "tool-1.x 1.0-1.el9 → removed",
+                        "stops legacy.service");
+        assertThat(act.effects(Disruption.class))
+                .isEqualTo(ofShippedUnits(Disruption.Extent.LASTING));
     }
 
     @Test
