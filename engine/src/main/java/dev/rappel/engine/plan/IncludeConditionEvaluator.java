@@ -122,4 +122,14 @@ public final class IncludeConditionEvaluator {
         told.removeIf(name -> seen.find(name) instanceof NameBindings.Absent);
         return told.isEmpty() ? names : told;
     }
+
+    /** Whether a condition beside {@code import_playbook} is false for a host now. */
+    public static boolean skipsPlay(Play play, Host host, LearnedValues world) {
+        return !play.importConditions().isEmpty()
+                && ConditionEvaluator.hindrance(
+                                play.importConditions(),
+                                play.names().bindings(host, List.of(), world.seen(host.name())))
+                        .filter(CallResolution.Skipped.class::isInstance)
+                        .isPresent();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.playbook.Play;
 import dev.rappel.engine.text.Failure;
@@ -55,7 +56,12 @@ public final class StrategyHostSorter implements HostSorter {
      */
     public Decided decide(Play play, List<String> hosts, LearnedValues world) throws Failure {
         List<Ranked> ranked = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
         for (String host : hosts) {
+            if (IncludeConditionEvaluator.skipsPlay(play, host(host), world)) {
+                skipped.add(host);
+                continue;
+            }
             Optional<Value> rank = Optional.empty();
             if (play.strategy().order().isPresent()) {
                 rank = Optional.of(value(play.strategy().order().get(), play, host, world));
@@ -71,19 +77,21 @@ public final class StrategyHostSorter implements HostSorter {
         List<Ranked> sorted = new ArrayList<>(ranked);
         // The sort is stable: equals stay in the play's order.
         sorted.sort(Comparator.comparing(Ranked::last).thenComparing(StrategyHostSorter::compare));
-        return new Decided(
-                sorted.stream().map(Ranked::host).toList(),
-                sorted.stream().filter(Ranked::last).map(Ranked::host).toList());
+        List<String> last = sorted.stream().filter(Ranked::last).map(Ranked::host).toList();
+        List<String> order = new ArrayList<>(sorted.stream().map(Ranked::host).toList());
+        // Not in front, where they would take the place of a canary.
+        order.addAll(order.size() - last.size(), skipped);
+        return new Decided(order, last);
+    }
+
+    private Host host(String name) {
+        return inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
     }
 
     private Value value(Expression expression, Play play, String name, LearnedValues world)
             throws Failure {
-        var host =
-                inventory
-                        .host(name)
-                        .orElseThrow(() -> new IllegalStateException("no host " + name));
         return switch (expression.evaluate(
-                play.names().bindings(host, List.of(), world.seen(name)))) {
+                play.names().bindings(host(name), List.of(), world.seen(name)))) {
             case EvaluationResult.Known(Value.Secret hidden) -> hidden.reveal();
             case EvaluationResult.Known(Value value) -> value;
             case EvaluationResult.Unknown(var names) ->

@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook;
 
+import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Set;
  * @param allowOutage whether it may interrupt services without asking their guards
  * @param ifStopped what its author tells whoever stands before a run that stopped in this play with
  *     something changed, and how to go on from there
+ * @param importConditions the conditions beside {@code import_playbook}; each task has them too
  * @param tasks those that the tags select, in order
  * @param span where it stands
  */
@@ -37,12 +39,14 @@ public record Play(
         boolean ignoreUnreachable,
         boolean allowOutage,
         Optional<String> ifStopped,
+        List<Expression> importConditions,
         List<Task> tasks,
         SourceSpan span) {
 
     public Play {
         hosts = List.copyOf(hosts);
         tags = Set.copyOf(tags);
+        importConditions = List.copyOf(importConditions);
         tasks = List.copyOf(tasks);
     }
 
@@ -59,6 +63,7 @@ public record Play(
                 ignoreUnreachable,
                 allowOutage,
                 ifStopped,
+                importConditions,
                 tasks,
                 span);
     }

@@ -199,6 +199,7 @@ final class PlayReader {
                                         .flatMap(e -> words.flag(e.value()))
                                         .orElse(false),
                                 node.entry("if_stopped").flatMap(e -> words.text(e.value())),
+                                reader.importConditions(),
                                 tasks,
                                 DiagnosticPhrases.begin(node)));
     }

@@ -80,6 +80,17 @@ final class TaskReader {
         this.words = words;
     }
 
+    /** The conditions beside {@code import_playbook} that need no task's variables. */
+    List<Expression> importConditions() {
+        // Mistakes are reported where each task reads them.
+        TemplatedValueReader inputs =
+                new TemplatedValueReader(playScope, new DiagnosticCollector());
+        return importConditions.stream()
+                .flatMap(node -> inputs.conditions(node).stream())
+                .flatMap(List::stream)
+                .toList();
+    }
+
     /** The settings that includes and the play give to a task. */
     private record Around(BecomeSettings become, Set<String> tags, List<YamlNode> when) {}
 

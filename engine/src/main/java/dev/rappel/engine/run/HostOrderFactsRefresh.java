@@ -9,6 +9,7 @@ import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostOrderFactTasks;
 import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.playbook.Play;
 import dev.rappel.engine.playbook.Task;
@@ -66,6 +67,10 @@ final class HostOrderFactsRefresh {
     }
 
     private Optional<HostResult> refresh(Set<String> names, String host) {
+        if (IncludeConditionEvaluator.skipsPlay(
+                plays.getLast(), context.host(host), context.values())) {
+            return Optional.empty();
+        }
         try {
             for (HostOrderFactTasks.Source source : HostOrderFactTasks.of(names, plays, host)) {
                 refresh(source.play(), source.task(), host);

@@ -2,11 +2,14 @@ package dev.rappel.engine.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.event.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tasks of another file, as Ansible has them. */
 final class IncludedTasksTest {
@@ -90,5 +93,36 @@ final class IncludedTasksTest {
                                 .failure())
                 .isEmpty();
         assertThat(trial.hosts.done()).contains("h1 put service=restarted for three");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nobody, h1 h2 h3, 0", "blue, h2 h3 h1, 2"})
+    void the_order_is_not_evaluated_where_an_imported_play_is_skipped(
+            String cluster, String order, int changes) throws Exception {
+        Files.writeString(
+                tasks,
+"""
+- hosts: all
+  tasks:
+    - keep: {key: role}
+      register: role
+- hosts: all
+  strategy: {serial: 3, order: role.text, last: role.text == 'leader'}
+  tasks:
+    - keep: {key: a, value: one}
+""");
+        trial.hosts.of("h1").put("role", "leader");
+        trial.hosts.of("h2").put("role", "follower");
+
+        assertThat(
+                        trial.run(
+                                        "- import_playbook: %s\n  when: cluster == '%s'\n"
+                                                .formatted(tasks, cluster))
+                                .failure())
+                .isEmpty();
+
+        assertThat(String.join(" ", trial.all(Event.OrderDecided.class).getFirst().hosts()))
+                .isEqualTo(order);
+        assertThat(trial.hosts.done()).hasSize(changes);
     }
 }
