@@ -79,10 +79,10 @@ final class BatchSchedule {
     }
 
     private Optional<Failures> startStoppedMembers() throws InterruptedException {
-        Map<String, Integer> lastStart = guards.plan().startsFirst();
+
         for (String host : hosts) {
             while (!deferred.containsKey(host)
-                    && progress.getOrDefault(host, 0) <= lastStart.getOrDefault(host, -1)) {
+                    && progress.getOrDefault(host, 0) <= guards.planned().lastStart(host)) {
                 Optional<Failures> failures =
                         runWave(List.of(host), progress.getOrDefault(host, 0));
                 if (failures.isPresent()) {

@@ -17,7 +17,12 @@ import java.util.TreeMap;
 
 /** The service guards of one partition of a play during a run. */
 record PlayGuards(
-        RunContext context, Play play, PlayPlan plan, HostPartitions partitions, boolean serial) {
+        RunContext context,
+        Play play,
+        PlayPlan plan,
+        PlannedInterruptions planned,
+        HostPartitions partitions,
+        boolean serial) {
     /** How often a host may drop its connection while a member is awaited. */
     private static final int MAX_RECONNECTS = 3;
 

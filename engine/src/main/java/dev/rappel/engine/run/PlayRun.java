@@ -31,6 +31,7 @@ final class PlayRun {
     private final List<Play> plays;
     private final Play play;
     private final PlayPlan plan;
+    private final PlannedInterruptions planned;
     private final HostPartitions parts;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final AtomicInteger batches = new AtomicInteger();
@@ -43,6 +44,7 @@ final class PlayRun {
         this.plays = List.copyOf(plays);
         this.play = plays.getLast();
         this.plan = plan;
+        this.planned = new PlannedInterruptions(play, plan, context.calls().modules());
         this.parts = HostPartitions.of(play, context.inventory(), context.values());
     }
 
@@ -154,7 +156,7 @@ final class PlayRun {
 
     private PlayGuards guards(List<String> partition) {
         return new PlayGuards(
-                context, play, plan, parts, play.strategy().isSerial(partition.size()));
+                context, play, plan, planned, parts, play.strategy().isSerial(partition.size()));
     }
 
     /** The batch that comes after one, unless the order changes. */

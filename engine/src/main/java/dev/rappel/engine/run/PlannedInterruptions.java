@@ -1,0 +1,83 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.Task;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a play's plan says about interruptions, indexed by host. It is built once per play, so that
+ * a partition or batch never scans the whole plan.
+ */
+final class PlannedInterruptions {
+    private final Map<String, Set<String>> peers = new HashMap<>();
+    private final Set<String> leaders = new HashSet<>();
+
+    /** The hosts on which a task that is known later may interrupt something. */
+    private final Set<String> undecided = new HashSet<>();
+
+    private final Map<String, Integer> lastStart;
+
+    PlannedInterruptions(Play play, PlayPlan plan, Modules modules) {
+        this.lastStart = plan.startsFirst();
+        for (GuardedCluster cluster : plan.clusters()) {
+            cluster.hosts()
+                    .forEach(host ->
+                            peers.computeIfAbsent(host, _ -> new HashSet<>())
+                                    .addAll(cluster.hosts()));
+            cluster.leader().ifPresent(leaders::add);
+        }
+        for (TaskPlan planned : plan.tasks()) {
+            Task task = play.tasks().get(planned.number());
+            List<String> later =
+                    planned.outlooks().stream()
+                            .filter(outlook ->
+                                    outlook.turns().stream()
+                                            .anyMatch(PlannedOutcome.Later.class::isInstance))
+                            .map(TaskPlan.HostOutlook::host)
+                            .toList();
+            if (!later.isEmpty()
+                    && modules.module(task.module()).mayDisrupt(task.arguments().keySet())) {
+                undecided.addAll(later);
+            }
+        }
+    }
+
+    /** Whether the play neither interrupts a member nor may do so. */
+    boolean isEmpty() {
+        return peers.isEmpty() && undecided.isEmpty();
+    }
+
+    /** Whether the host led its cluster when the plan was made. */
+    boolean isLeader(String host) {
+        return leaders.contains(host);
+    }
+
+    /**
+     * Whether a host is interrupted along with another of these hosts that may be in its cluster.
+     */
+    boolean hasPeerIn(List<String> hosts, String host) {
+        Set<String> candidates = peers.getOrDefault(host, undecided);
+        return candidates.contains(host)
+                && hosts.stream()
+                        .anyMatch(other -> !other.equals(host) && candidates.contains(other));
+    }
+
+    /** Whether a host is one of {@link PlayPlan#startsFirst}. */
+    boolean startsFirst(String host) {
+        return lastStart.containsKey(host);
+    }
+
+    /** The last task that starts something on a host that {@link #startsFirst}; -1 for others. */
+    int lastStart(String host) {
+        return lastStart.getOrDefault(host, -1);
+    }
+}
