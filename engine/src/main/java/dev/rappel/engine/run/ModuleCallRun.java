@@ -216,7 +216,6 @@ final class ModuleCallRun<A extends Record, S> {
                 return failed.get();
             }
         }
-        begun.ended();
         AttemptResult proved = prove();
         if (proved instanceof AttemptResult.Failed(Failure failure, boolean _)
                 && failure.kind() == Failure.Kind.FAILED) {

@@ -45,7 +45,6 @@ final class Rollback {
      */
     Optional<Failure> undo(String host, List<StartedChange> begun, boolean partly) {
         TimeSource.Stopwatch watch = context.time().stopwatch();
-        begun.forEach(StartedChange::goesBack);
         int acts = begun.stream().mapToInt(b -> b.acts().size()).sum();
         keep(new Event.UndoStarted(context.now(), host, acts));
         Optional<Failure> stuck;

@@ -32,8 +32,6 @@ final class StartedChange {
     private volatile boolean lost;
     private volatile boolean guarded;
     private volatile boolean memberReturned;
-    private volatile boolean ended;
-    private volatile boolean goesBack;
 
     /** Looks again whether a host rolled back the change. */
     @FunctionalInterface
@@ -138,21 +136,6 @@ final class StartedChange {
 
     boolean hasFailedItself() {
         return failedItself;
-    }
-
-    /** All its acts were done. */
-    void ended() {
-        ended = true;
-    }
-
-    /** Its way back has begun. */
-    void goesBack() {
-        goesBack = true;
-    }
-
-    /** Whether it is neither finished nor rolled back. */
-    boolean isHalfDone() {
-        return !ended || failedItself || goesBack;
     }
 
     /** The host went away in its middle: nobody knows how far it came. */
