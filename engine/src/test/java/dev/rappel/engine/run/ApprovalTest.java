@@ -1,5 +1,8 @@
 package dev.rappel.engine.run;
 
+import static dev.rappel.engine.run.PlayYaml.RESTART;
+import static dev.rappel.engine.run.PlayYaml.play;
+import static dev.rappel.engine.run.PlayYaml.roll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,8 +17,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class ApprovalTest {
     private static final String CONFIG = "keep: {key: conf, value: new, mode: shown}";
     private static final String COMMAND = "action: {key: ran}";
-    private static final String RESTART = "action: {key: restarted, kind: restart}";
 
     @TempDir Path directory;
     private Trial trial;
@@ -33,23 +33,6 @@ final class ApprovalTest {
     void setUp() {
         trial = new Trial(directory);
         trial.modules = ActionModule.WITH_KEEP;
-    }
-
-    private static String roll(String... tasks) {
-        return play("  strategy: {serial: 1}\n", tasks);
-    }
-
-    private static String play(String keywords, String... tasks) {
-        return "- hosts: all\n"
-                + keywords
-                + "  tasks:\n"
-                + Stream.of(tasks)
-                        .map(task -> "    - {" + task + "}\n")
-                        .collect(Collectors.joining());
-    }
-
-    private void putEverywhere(String key, String value) {
-        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).put(key, value));
     }
 
     /** Somebody edits the configuration of h3 when the run puts this key on that host. */
@@ -92,7 +75,7 @@ final class ApprovalTest {
 
     @Test
     void an_edit_during_the_roll_stops_it_and_is_shown() throws Exception {
-        putEverywhere("conf", "old");
+        trial.putEverywhere("conf", "old");
         hotFixAt("h1", "conf");
         Failure failure = assertHotFixIsKept(roll(CONFIG));
         assertThat(failure.evidence()).contains("-old", "+hot fix");
@@ -101,7 +84,7 @@ final class ApprovalTest {
 
     @Test
     void a_host_that_needed_nothing_is_not_changed_like_the_others() throws Exception {
-        putEverywhere("conf", "old");
+        trial.putEverywhere("conf", "old");
         trial.hosts.of("h3").put("conf", "new");
         hotFixAt("h1", "conf");
         assertHotFixIsKept(roll(CONFIG));
@@ -109,7 +92,7 @@ final class ApprovalTest {
 
     @Test
     void the_roll_stops_before_the_first_task_of_the_edited_host() throws Exception {
-        putEverywhere("conf", "old");
+        trial.putEverywhere("conf", "old");
         hotFixAt("h1", "conf");
         assertHotFixIsKept(roll(COMMAND, CONFIG));
         assertThat(trial.hosts.of("h3")).doesNotContainKey("ran");
@@ -117,21 +100,21 @@ final class ApprovalTest {
 
     @Test
     void a_restart_does_not_approve_overwriting_an_edit() throws Exception {
-        putEverywhere("conf", "old");
+        trial.putEverywhere("conf", "old");
         hotFixAt("h3", "restarted");
         assertHotFixIsKept(roll(RESTART, CONFIG));
     }
 
     @Test
     void a_command_of_an_earlier_play_does_not_approve_overwriting_an_edit() throws Exception {
-        putEverywhere("conf", "old");
+        trial.putEverywhere("conf", "old");
         hotFixAt("h1", "conf");
         assertHotFixIsKept(play("", COMMAND) + roll(CONFIG));
     }
 
     @Test
     void a_command_may_rewrite_the_file_that_a_later_task_manages() throws Exception {
-        putEverywhere("conf", "old");
+        trial.putEverywhere("conf", "old");
         assertThat(trial.run(roll("action: {key: conf, value: default}", CONFIG)).failure())
                 .isEmpty();
         assertThat(trial.hosts.of("h3")).containsEntry("conf", "new");
@@ -139,7 +122,7 @@ final class ApprovalTest {
 
     @Test
     void known_later_on_one_host_approves_nothing_on_another() throws Exception {
-        putEverywhere("conf", "old");
+        trial.putEverywhere("conf", "old");
         hotFixAt("h1", "conf");
         assertHotFixIsKept(
                 roll(
@@ -161,15 +144,15 @@ final class ApprovalTest {
 
     @Test
     void a_cluster_that_is_replaced_after_the_approval_is_not_touched() throws Exception {
-        putEverywhere("cluster", "c1");
-        trial.afterPlan = () -> putEverywhere("cluster", "c2");
+        trial.putEverywhere("cluster", "c1");
+        trial.afterPlan = () -> trial.putEverywhere("cluster", "c2");
         assertThat(trial.kindOf(roll(CONFIG, COMMAND))).isEqualTo(Failure.Kind.STALE);
         assertThat(trial.hosts.done()).isEmpty();
     }
 
     @Test
     void a_run_may_replace_the_cluster_itself() throws Exception {
-        putEverywhere("cluster", "c1");
+        trial.putEverywhere("cluster", "c1");
         assertThat(
                         trial.run(play("", "action: {key: cluster, value: c2}") + roll(CONFIG))
                                 .failure())
@@ -178,7 +161,7 @@ final class ApprovalTest {
 
     @Test
     void a_saved_plan_is_stale_for_a_replaced_cluster() throws Exception {
-        putEverywhere("cluster", "c1");
+        trial.putEverywhere("cluster", "c1");
         Plan saved = plan(roll(COMMAND));
         trial.hosts.of("h2").put("cluster", "c2");
         assertThat(differences(saved, roll(COMMAND)))
@@ -218,7 +201,7 @@ final class ApprovalTest {
 
     @Test
     void a_legacy_plan_is_compared_by_kind_subject_and_file_difference() throws Exception {
-        putEverywhere("cluster", "c1");
+        trial.putEverywhere("cluster", "c1");
         Plan saved =
                 edited(
                         plan(roll(COMMAND, CONFIG)),
@@ -240,7 +223,7 @@ final class ApprovalTest {
         String playbook = play("", "action: {key: data, kind: outage}");
         Plan saved = edited(plan(playbook), json -> json.remove("identities"));
         assertThat(differences(saved, playbook)).isEmpty();
-        putEverywhere("cluster", "c1");
+        trial.putEverywhere("cluster", "c1");
         assertThat(differences(saved, playbook))
                 .singleElement()
                 .asString()

@@ -1,16 +1,19 @@
 package dev.rappel.engine.run;
 
+import static dev.rappel.engine.run.PlayYaml.RESTART;
+import static dev.rappel.engine.run.PlayYaml.play;
+import static dev.rappel.engine.run.PlayYaml.roll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.module.OnlyModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A resumed run does not repeat a finished act. */
 final class ResumeTest {
     private static final String COMMAND = "name: Migrate, action: {key: ran}, register: ran";
-    private static final String RESTART = "action: {key: restarted, kind: restart}";
+
     private static final String FAILS_ON_H2 =
             "keep: {key: check, value: ok, mode: fails_forever}, when: inventory_hostname == 'h2'";
 
@@ -29,19 +32,6 @@ final class ResumeTest {
     void setUp() {
         trial = new Trial(directory);
         trial.modules = ActionModule.WITH_KEEP;
-    }
-
-    private static String roll(String... tasks) {
-        return play("  strategy: {serial: 1}\n", tasks);
-    }
-
-    private static String play(String keywords, String... tasks) {
-        return "- hosts: all\n"
-                + keywords
-                + "  tasks:\n"
-                + Stream.of(tasks)
-                        .map(task -> "    - {" + task + "}\n")
-                        .collect(Collectors.joining());
     }
 
     private void resume(String playbook) throws Exception {
@@ -131,7 +121,7 @@ final class ResumeTest {
                         "action: {key: unit, value: down, kind: stop}",
                         COMMAND,
                         "action: {key: unit, value: up, kind: start}");
-        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).put("unit", "up"));
+        trial.putEverywhere("unit", "up");
         assertThat(trial.run(playbook).failure()).isEmpty();
         killedAfter("host_done");
         resume(playbook);
@@ -160,5 +150,25 @@ final class ResumeTest {
         resume(playbook);
         assertThat(times("h1 put ran=done")).isEqualTo(2);
         assertThat(trial.hosts.of("h1")).containsEntry("copy", "output-of-h1");
+    }
+
+    @Test
+    void a_run_resumes_in_its_phase_although_the_hosts_look_like_the_next_one() throws Exception {
+        trial.modules =
+                Modules.from(
+                        List.of(
+                                new OnlyModule(new KeepModule()),
+                                new OnlyModule(new PhaseModule())));
+        String playbook =
+                play("", "phase: {key: trusted}, run_once: true, register: chosen")
+                        + roll("keep: {key: trusted, value: '{{chosen.name}}'}");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        killedAfter("act_ended");
+        trial.hosts.of("h3").remove("trusted");
+
+        resume(playbook);
+
+        assertThat(trial.hosts.of("h1")).containsEntry("trusted", "first");
+        assertThat(trial.hosts.of("h3")).containsEntry("trusted", "first");
     }
 }

@@ -29,7 +29,7 @@ final class ServiceGuardTest {
         trial = new Trial(directory);
         guard = new MemoryGuard(trial.hosts);
         trial.modules = KeepModule.ALL.guardedBy(List.of(guard));
-        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).put("member", "a"));
+        trial.putEverywhere("member", "a");
         trial.hosts.of("h1").put("leader", "yes");
         trial.afterPlan = guard.calls::clear;
     }

@@ -169,6 +169,10 @@ final class Trial {
         return runner.orElseThrow().halfDone();
     }
 
+    void putEverywhere(String key, String value) {
+        List.of("h1", "h2", "h3").forEach(host -> hosts.of(host).put(key, value));
+    }
+
     Failure.Kind kindOf(String playbook) throws Failure, InterruptedException {
         return run(playbook).failure().orElseThrow().kind();
     }
