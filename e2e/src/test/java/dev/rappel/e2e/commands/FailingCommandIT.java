@@ -2,6 +2,8 @@ package dev.rappel.e2e.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
@@ -127,5 +129,46 @@ final class FailingCommandIT {
                 .contains("\"Earlier\": what a command did is not known");
         // What has a way back went back all the same.
         assertThat(site.on("host1", "ls /srv").lines().toList()).isEqualTo(List.of("earlier"));
+    }
+
+    @Test
+    void a_blocked_run_offers_its_plan_in_json_and_that_command_works() throws Exception {
+        site.write(
+                "blocked.yml",
+                "- {hosts: all, tasks: [{copy: {content: a, dest: '/tmp/{{name}}/file'}}]}\n");
+
+        LocalCommand.Result blocked =
+                site.rappel(
+                                "run",
+                                "--yes",
+                                "--json",
+                                "blocked.yml",
+                                "-i",
+                                "hosts.yml",
+                                "-l",
+                                "host2",
+                                "-e",
+                                "name=reports")
+                        .run();
+
+        assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(4);
+        JsonNode failed = new ObjectMapper().readTree(blocked.out().lines().toList().getLast());
+        assertThat(failed.path("event").asText()).isEqualTo("failed");
+        assertThat(failed.path("next")).hasSize(1);
+        JsonNode next = failed.path("next").path(0);
+        assertThat(next.path("purpose").asText()).isEqualTo("plan");
+        assertThat(next.path("line").asText()).startsWith("rappel plan ");
+
+        String _ = site.on("host2", "install -d -m 777 /tmp/reports");
+        LocalCommand.Result plan =
+                site.rappel(
+                                next.path("arguments")
+                                        .valueStream()
+                                        .map(JsonNode::asText)
+                                        .toArray(String[]::new))
+                        .run();
+
+        assertThat(plan.status()).as(plan.out() + plan.err()).isZero();
+        assertThat(plan.out()).contains("host2", "/tmp/reports/file").doesNotContain("host1");
     }
 }
