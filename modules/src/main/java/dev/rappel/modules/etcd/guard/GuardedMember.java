@@ -185,7 +185,7 @@ record GuardedMember(
             throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.quorumTimeout());
         while (true) {
-            GuardVerdict verdict = judge(host, situation, survey(host, situation.purpose()));
+            GuardVerdict verdict = judgeNow(host, situation);
             if (!(verdict instanceof GuardVerdict.Denied denied)
                     || denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
                     || situation.purpose() == Purpose.PLAN
@@ -198,16 +198,21 @@ record GuardedMember(
     }
 
     /** Queries the cluster; before an act, also records which peer connections work. */
-    private ClusterState survey(HostAccess host, Purpose purpose)
-            throws Failure, InterruptedException {
-        ClusterState state = ClusterSurvey.of(host, connections);
-        if (purpose != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
-            return state;
-        }
-        Countdown fresh = new Countdown(MAX_STATE_AGE);
-        peers.set(PeerConnections.beforeRestart(host, connections, state));
-        return fresh.isOver() ? ClusterSurvey.of(host, connections) : state;
-    }
+    private GuardVerdict judgeNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
+ ClusterState state = ClusterSurvey.of(host, connections);
+ if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
+  return judge(host, situation, state);
+ }
+ Countdown fresh = new Countdown(MAX_STATE_AGE);
+ PeerConnections before = PeerConnections.beforeRestart(host, connections, state);
+ // Not checked in a plan, whose earlier acts may repair the peer.
+ List<ClusterProblem> isolated = before.isolatedPeers(host);
+ if (!isolated.isEmpty()) {
+  return new GuardVerdict.Denied(GuardVerdict.Reason.PEERS_UNHEALTHY, ClusterProblem.seen(isolated), ClusterProblem.help(isolated), ModuleCall.nothing());
+ }
+ peers.set(before);
+ return judge(host, situation, fresh.isOver() ? ClusterSurvey.of(host, connections) : state);
+}
 
     private GuardVerdict judge(HostAccess host, Situation situation, ClusterState state)
             throws Failure, InterruptedException {

@@ -12,7 +12,7 @@ public record HealthArguments(
         @Doc(
                         "How long to wait until nothing is wrong any more; without a time, what is wrong"
                                 + " stops the run, and a plan is blocked by it. Only an election"
-                                + " gets 10 seconds to end.")
+                                + " gets 10 seconds to end. With a time, and without `quorum`, each voter must also accept and open new peer connections.")
                 @DefaultValue("0s")
                 @ExampleValue("60s")
                 Duration timeout,

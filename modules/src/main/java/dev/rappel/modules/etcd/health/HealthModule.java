@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.host.PeerConnections;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -53,7 +54,12 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
      * @param keys how many it has; -1 where nobody could count them
      * @param pending whether a downgrade is enabled that no member tells of, as with 3.5
      */
-    public record State(ClusterState cluster, long keys, boolean pending) {}
+    public record State(
+            ClusterState cluster, List<ClusterProblem> problems, long keys, boolean pending) {
+        public State {
+            problems = List.copyOf(problems);
+        }
+    }
 
     @Override
     public ModuleSpec<HealthArguments> spec() {
@@ -64,11 +70,13 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     public ObservationMethod<State> observe(ModuleCall<HealthArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             ClusterState cluster = settled(host, call);
-            if (!findings(cluster, call.args()).isEmpty()) {
-                return new State(cluster, -1, false);
+            List<ClusterProblem> problems = problems(host, call, cluster);
+            if (!problems.isEmpty()) {
+                return new State(cluster, problems, -1, false);
             }
             return new State(
                     cluster,
+                    problems,
                     keys(host, call, cluster),
                     PendingDowngradeProbe.pending(host, connections(call), cluster)
                             == DowngradeStatus.ON);
@@ -123,6 +131,20 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                         .toList();
     }
 
+    /**
+     * A check that waits for all members follows a change, so it also probes their peer
+     * connections. The check before a change does not: that change may be the repair.
+     */
+    private static List<ClusterProblem> problems(
+            HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
+            throws Failure, InterruptedException {
+        HealthArguments args = call.args();
+        List<ClusterProblem> findings = findings(cluster, args);
+        return findings.isEmpty() && !args.timeout().isZero() && !args.quorum()
+                ? PeerConnections.isolatedVoters(host, connections(call), cluster)
+                : findings;
+    }
+
     private static long keys(
             HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
@@ -134,7 +156,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
 
     @Override
     public Change<State> diff(State state, ModuleCall<HealthArguments> call) {
-        List<ClusterProblem> findings = findings(state.cluster, call.args());
+        List<ClusterProblem> findings = state.problems;
         if (findings.isEmpty()) {
             return new Change.None<>();
         }
@@ -170,7 +192,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 call.args().timeout(),
                 PAUSE,
                 "the cluster is unhealthy",
-                () -> findings(ClusterQuery.at(host, connections(call)), call.args()));
+                () -> problems(host, call, ClusterQuery.at(host, connections(call))));
         return ModuleCall.nothing();
     }
 

@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.PeerConnections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,6 +64,9 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         findings.addAll(MemberVersionCheck.findings(cluster, args.version()));
         args.members()
                 .ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
+        if (findings.isEmpty()) {
+            findings.addAll(PeerConnections.isolatedVoters(host, connections, cluster));
+        }
         if (!findings.isEmpty()) {
             return new State(findings, 0);
         }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,13 +37,13 @@ public final class PeerConnections {
     private static final long MAX_FILE_BYTES = 1 << 20;
 
     /** One direction between two members, by their ids. */
-    private record Link(long from, long to) {}
+    record Link(long from, long to) {}
 
     /**
      * @param problem empty if the connection works
      * @param refusedMember the member whose certificate was refused, if that is the problem
      */
-    private record Outcome(Link link, Optional<String> problem, Optional<Long> refusedMember) {}
+    record Outcome(Link link, Optional<String> problem, Optional<Long> refusedMember) {}
 
     /** Queries the cluster. */
     @FunctionalInterface
@@ -53,7 +55,15 @@ public final class PeerConnections {
     private final ClusterState state;
     private final List<Link> links;
 
-    private PeerConnections(MemberAccessByHost connections, ClusterState state, List<Link> links) {
+    /** Whether a probe failed when the links were selected. */
+    private final boolean sawFailure;
+
+    private PeerConnections(
+            MemberAccessByHost connections,
+            ClusterState state,
+            List<Link> links,
+            boolean sawFailure) {
+        this.sawFailure = sawFailure;
         this.connections = connections;
         this.state = state;
         this.links = links;
@@ -80,7 +90,7 @@ public final class PeerConnections {
                         links.add(new Link(self, self));
                     }
                 });
-        return new PeerConnections(connections, state, links);
+        return new PeerConnections(connections, state, links, false);
     }
 
     /** Those of {@link #all} that work now; call it before a change, and {@link #verify} after. */
@@ -88,13 +98,15 @@ public final class PeerConnections {
             HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
         PeerConnections all = all(host, connections, state);
+        List<Outcome> outcomes = all.probe(host, all.links);
         return new PeerConnections(
                 connections,
                 state,
-                all.probe(host, all.links).stream()
+                outcomes.stream()
                         .filter(outcome -> outcome.problem().isEmpty())
                         .map(Outcome::link)
-                        .toList());
+                        .toList(),
+                !broken(outcomes).isEmpty());
     }
 
     /**
@@ -123,7 +135,82 @@ public final class PeerConnections {
                                 outcome.problem().isEmpty()
                                         || (replaced && ownCertificate.test(outcome)))
                         .map(Outcome::link)
-                        .toList());
+                        .toList(),
+                !broken(outcomes).isEmpty());
+    }
+
+    /** The {@linkplain PeerIsolation isolated} voters of a cluster, one problem each. */
+    public static List<ClusterProblem> isolatedVoters(
+            HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        List<HostAccess> voters = state.voters(host.partitionHosts());
+        return voters.isEmpty()
+                ? List.of()
+                : List.copyOf(
+                        working(voters.getFirst(), connections, state).isolated(host).values());
+    }
+
+    /**
+     * The isolated voters among the peers of the host's member. Empty if that member is isolated
+     * itself: its restart may be the repair, and two isolated members must not block each other.
+     */
+    public List<ClusterProblem> isolatedPeers(HostAccess host)
+            throws Failure, InterruptedException {
+        Map<Long, ClusterProblem> isolated = isolated(host);
+        return state.on(host.name())
+                        .filter(self -> isolated.containsKey(self.status().id()))
+                        .isPresent()
+                ? List.of()
+                : List.copyOf(isolated.values());
+    }
+
+    /**
+     * An isolated member has a broken link with every other, so a sound cluster needs no more
+     * probes.
+     */
+    private Map<Long, ClusterProblem> isolated(HostAccess host)
+            throws Failure, InterruptedException {
+        if (!sawFailure) {
+            return Map.of();
+        }
+        List<Long> healthy =
+                state.listed().stream()
+                        .map(ListedMember::id)
+                        .filter(id -> isHealthy(state, id))
+                        .toList();
+        List<Long> callers =
+                healthy.stream().filter(id -> hostOf(host, state, id).isPresent()).toList();
+        List<Link> mesh =
+                callers.stream()
+                        .flatMap(from -> healthy.stream().map(to -> new Link(from, to)))
+                        .filter(link -> link.from() != link.to() || callers.size() == 1)
+                        .toList();
+        List<Outcome> outcomes = probe(host, mesh);
+        Map<Long, ClusterProblem> isolated = new LinkedHashMap<>();
+        for (ListedMember voter : state.voters()) {
+            List<Outcome> evidence = PeerIsolation.evidence(voter.id(), outcomes);
+            if (!evidence.isEmpty()) {
+                String name = state.name(voter.id());
+                isolated.put(
+                        voter.id(),
+                        new ClusterProblem(
+                                name,
+                                "it serves, but new peer connections fail ("
+                                        + describe(evidence)
+                                        + ")",
+                                "fix it first, with -l "
+                                        + name
+                                        + " if it needs a restart: "
+                                        + help(host)));
+            }
+        }
+        return isolated;
+    }
+
+    private String help(HostAccess host) {
+        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the member that refuses logs the reason: journalctl -u "
+                + connections.of(host).unit()
+                + " | grep 'rejected connection'";
     }
 
     /**
@@ -151,10 +238,7 @@ public final class PeerConnections {
                                         + host.name()
                                         + " and its peers cannot open new connections")
                         .why(describe(broken))
-                        .help(
-                                "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the member that refuses logs the reason: journalctl -u "
-                                        + connections.of(host).unit()
-                                        + " | grep 'rejected connection'");
+                        .help(help(host));
             }
         }
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.LocalHost;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -19,6 +20,7 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -35,12 +37,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Members h1 and h2, whose peer listeners are sockets of this test. */
+/** Members h1 to h3, whose peer listeners are sockets of this test. */
 final class PeerConnectionsTest {
     private final ServerSocket first = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
     private final ServerSocket second = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
+    private final ServerSocket third = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
+    private final Set<String> cannotCall = ConcurrentHashMap.newKeySet();
     private final Set<ServerSocket> refusing = ConcurrentHashMap.newKeySet();
-    private final HostAccess host = host("h1", List.of(host("h2", List.of())));
+    private final HostAccess host =
+            host("h1", List.of(host("h2", List.of()), host("h3", List.of())));
 
     PeerConnectionsTest() throws IOException {}
 
@@ -48,12 +53,14 @@ final class PeerConnectionsTest {
     void listen() {
         serve(first);
         serve(second);
+        serve(third);
     }
 
     @AfterEach
     void close() throws IOException {
         first.close();
         second.close();
+        third.close();
     }
 
     @Test
@@ -125,6 +132,45 @@ final class PeerConnectionsTest {
         }
     }
 
+    @Test
+    void a_peer_that_accepts_or_opens_no_connection_is_isolated() throws Exception {
+        assertThat(isolatedPeers(host)).isEmpty();
+        refusing.add(second);
+        assertThat(isolatedPeers(host)).singleElement().asString().contains("h1 → h2, h3 → h2");
+        assertThat(isolatedPeers(host("h1", List.of())))
+                .singleElement()
+                .asString()
+                .contains("h1 → h2");
+        refusing.clear();
+        cannotCall.add("h3");
+        assertThat(isolatedPeers(host)).singleElement().asString().contains("h3 → h1, h3 → h2");
+    }
+
+    @Test
+    void an_isolated_member_may_be_restarted_beside_another() throws Exception {
+        refusing.addAll(List.of(first, second));
+        assertThat(isolatedPeers(host)).isEmpty();
+        assertThat(isolatedPeers(host("h1", List.of()))).isEmpty();
+        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.OF_MEMBERS, state(3)))
+                .map(ClusterProblem::who)
+                .contains("h1", "h2");
+    }
+
+    @Test
+    void probes_that_fail_everywhere_prove_nothing() throws Exception {
+        refusing.addAll(List.of(first, second, third));
+        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.OF_MEMBERS, state(3)))
+                .isEmpty();
+    }
+
+    private List<String> isolatedPeers(HostAccess on) throws Exception {
+        return PeerConnections.working(on, MemberAccess.OF_MEMBERS, state(3))
+                .isolatedPeers(on)
+                .stream()
+                .map(ClusterProblem::seen)
+                .toList();
+    }
+
     private PeerConnections working(HostAccess on) throws Exception {
         return PeerConnections.working(on, MemberAccess.OF_MEMBERS, state(2));
     }
@@ -137,7 +183,11 @@ final class PeerConnectionsTest {
     }
 
     private ClusterState state(int answering) {
-        List<ListedMember> members = List.of(listed(1, "http", first), listed(2, "http", second));
+        List<ListedMember> members =
+                List.of(
+                        listed(1, "http", first),
+                        listed(2, "http", second),
+                        listed(3, "http", third));
         return new ClusterState(
                 members.stream()
                         .limit(answering)
@@ -200,7 +250,7 @@ final class PeerConnectionsTest {
                 });
     }
 
-    private static HostAccess host(String name, List<HostAccess> others) {
+    private HostAccess host(String name, List<HostAccess> others) {
         return new LocalHost() {
             @Override
             public String name() {
@@ -210,6 +260,14 @@ final class PeerConnectionsTest {
             @Override
             public List<HostAccess> partitionHosts() {
                 return Stream.concat(Stream.of(this), others.stream()).toList();
+            }
+
+            @Override
+            public ByteChannel connect(String address, int port, Duration deadline) throws Failure {
+                if (cannotCall.contains(name)) {
+                    throw Failure.of(Failure.Kind.FAILED, "cannot connect").why("no route");
+                }
+                return super.connect(address, port, deadline);
             }
 
             @Override
