@@ -113,18 +113,16 @@ final class MemberReturnIT {
     @Test
     void a_reboot_needs_the_mount_in_fstab_and_reports_a_crash_loop() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
-        Path reboot =
-                roll.written(
-                        "reboot.yml",
-                        "- {hosts: etcd, become: true, serial: 1, tasks: [{etcd.reboot: {}}]}\n");
+        Path reboot = play(roll, "reboot: {}");
         roll.lead("etcd3");
         try {
             on(
                     roll,
                     "systemctl stop etcd && mkdir /srv/fast && mv /var/lib/etcd/member /srv/fast && mount --bind /srv/fast /var/lib/etcd && systemctl start etcd");
-            assertThat(run(roll, 4, reboot)).contains("/etc/fstab", "etcd_assume_mounted");
-            assertThat(roll.rappel("plan", reboot, "-e", "etcd_assume_mounted=true").status())
-                    .isZero();
+            for (Path playbook : List.of(reboot, play(roll, "etcd.reboot: {}"), play(roll, "command: {cmd: systemctl reboot, disrupts: host}"))) {
+ assertThat(run(roll, 4, playbook)).contains("/etc/fstab", "etcd_assume_mounted");
+ assertThat(roll.rappel("plan", playbook, "-e", "etcd_assume_mounted=true").status()).isZero();
+}
 
             on(
                     roll,
@@ -144,7 +142,11 @@ final class MemberReturnIT {
         }
     }
 
-    private static String on(TestRoll roll, String script) throws Exception {
+    private static Path play(TestRoll roll, String task) throws Exception {
+ return roll.written(task.substring(0, task.indexOf(':')) + ".yml", "- {hosts: etcd, become: true, serial: 1, tasks: [{" + task + "}]}\n");
+}
+
+private static String on(TestRoll roll, String script) throws Exception {
         LocalCommand.Result result = roll.host("etcd1").exec(script);
         assertThat(result.ok()).as(result.err()).isTrue();
         return result.out();

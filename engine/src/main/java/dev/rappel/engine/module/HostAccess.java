@@ -89,6 +89,14 @@ public interface HostAccess {
     default void reportProgress(String what) {}
 
     /**
+     * Asks the service guards about the members that the current act has interrupted. An act that
+     * waits for the host's services calls it on each poll.
+     *
+     * @throws Failure of kind FAILED if one of them will not come up
+     */
+    default void checkInterruptedMembers() throws Failure, InterruptedException {}
+
+    /**
      * Starts something that goes on beside the tasks until the run ends; one of a name, so that a
      * second start of the same name changes nothing.
      *

@@ -16,7 +16,8 @@ public interface ServiceGuard {
      * already, or whose cluster is, has nothing to lose and is left out. Called for every
      * disruption on every host, so it should cost one round trip where the service is absent.
      *
-     * @throws Failure if it cannot tell; the disruption is then refused
+     * @throws Failure if it cannot tell, or if a member would not survive the disruption, which is
+     *     then refused
      */
     List<ServiceMember> affectedMembers(
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings)

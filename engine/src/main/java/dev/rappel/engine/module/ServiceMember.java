@@ -29,6 +29,13 @@ public interface ServiceMember {
     void prepare(HostAccess host, Act remedy) throws Failure, InterruptedException;
 
     /**
+     * Called repeatedly while the interrupting act itself waits for the host's services to start.
+     *
+     * @throws Failure of kind FAILED once it is certain that the member will not come up
+     */
+    default void checkStartup(HostAccess host) throws Failure, InterruptedException {}
+
+    /**
      * Waits until the member serves again, if it is running or starting.
      *
      * @return false if it is stopped and nothing is about to start it

@@ -190,7 +190,8 @@ final class GuardCheck implements AutoCloseable {
         releaseClusters();
     }
 
-    private List<AffectedMember> membersOf(Act act) {
+    /** The members that an act interrupts. */
+    List<AffectedMember> membersOf(Act act) {
         return membersByAct.getOrDefault(act, List.of());
     }
 

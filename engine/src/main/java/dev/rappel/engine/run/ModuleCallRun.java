@@ -277,7 +277,8 @@ final class ModuleCallRun<A extends Record, S> {
             // Before the guard is asked: what it says is old once a lost host has come back.
             TaskHostAccess host = host();
             if (act.disrupts()) {
-                Optional<AttemptResult> denied = guarded(host, number, act, begun);
+                Optional<AttemptResult> denied =
+                        guarded(host.interrupting(guarding.membersOf(act)), number, act, begun);
                 if (denied.isPresent()) {
                     return denied;
                 }

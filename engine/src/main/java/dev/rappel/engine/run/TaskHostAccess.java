@@ -6,10 +6,12 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.HostAccessWithPeers;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,14 +20,17 @@ final class TaskHostAccess extends HostAccessWithPeers {
     private final RunContext context;
     private final Event.TaskPlace place;
     private final Optional<GuardVerdictExpiry> answer;
+    private final List<AffectedMember> interrupted;
 
     private TaskHostAccess(
             HostAccess host,
             Together together,
             RunContext context,
             Event.TaskPlace place,
-            Optional<GuardVerdictExpiry> answer) {
+            Optional<GuardVerdictExpiry> answer,
+            List<AffectedMember> interrupted) {
         super(host, together);
+        this.interrupted = interrupted;
         this.context = context;
         this.place = place;
         this.answer = answer;
@@ -48,12 +53,27 @@ final class TaskHostAccess extends HostAccessWithPeers {
                                 context.hosts(), parts.together(on), rights),
                 context,
                 place,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** The same host for what a guard has allowed. */
     TaskHostAccess allowed(GuardVerdictExpiry given) {
-        return new TaskHostAccess(this, this::partitionHosts, context, place, Optional.of(given));
+        return new TaskHostAccess(
+                this, this::partitionHosts, context, place, Optional.of(given), interrupted);
+    }
+
+    /** The same host for an act that interrupts these members. */
+    TaskHostAccess interrupting(List<AffectedMember> members) {
+        return new TaskHostAccess(
+                this, this::partitionHosts, context, place, Optional.empty(), members);
+    }
+
+    @Override
+    public void checkInterruptedMembers() throws Failure, InterruptedException {
+        for (AffectedMember member : interrupted) {
+            member.member().checkStartup(this);
+        }
     }
 
     @Override

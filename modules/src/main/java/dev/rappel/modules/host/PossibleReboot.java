@@ -66,7 +66,7 @@ public final class PossibleReboot {
             pending.ifPresent(state -> watch.report("rebooting", state));
             host.pause(POLL_INTERVAL);
         }
-        watch.awaitBoot(_ -> {});
+        watch.awaitBoot();
         return true;
     }
 

@@ -44,8 +44,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                             started everything that belongs to it, and the services and mounts that were there \
                             before are there again; units that had failed before do not count. A service that \
                             runs although it is not enabled is named in the plan, as it will not come back. \
-                            Service guards are asked first. For a member of etcd, `etcd.reboot` also checks that \
-                            the member will start with what is on its disk.\
+                            Service guards are asked first; etcd's refuses if a member's data would not be mounted \
+                            again. `etcd.reboot` also checks that the member will start with its configuration.\
                             """,
                             """
                             - name: Boot the new kernel
@@ -149,19 +149,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<RebootArguments> call, Act act)
             throws Failure, InterruptedException {
-        return act(host, call, act, _ -> {});
-    }
 
-    /** Runs repeatedly while the services of a rebooted host start; a failure ends the wait. */
-    @FunctionalInterface
-    public interface StartupCheck {
-        void check(HostAccess host) throws Failure, InterruptedException;
-    }
-
-    /** Performs an act, with a check for a service that will never come up. */
-    public Value.Fields act(
-            HostAccess host, ModuleCall<RebootArguments> call, Act act, StartupCheck startup)
-            throws Failure, InterruptedException {
         RebootArguments args = call.args();
         if (act.kind() == Act.Kind.CHECK) {
             StepRunner.run(host, "users were not told", act.steps());
@@ -178,7 +166,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                 throw failure;
             }
         }
-        watch.awaitBoot(startup);
+        watch.awaitBoot();
         host.pause(Duration.ofSeconds(args.postRebootDelay()));
         if (args.testCommand().isPresent()) {
             watch.awaitSuccess(args.testCommand().get());

@@ -44,7 +44,7 @@ final class RebootWatch {
     }
 
     /** Waits until the host has a new boot, and in it runs all that ran before. */
-    void awaitBoot(RebootModule.StartupCheck startup) throws Failure, InterruptedException {
+    void awaitBoot() throws Failure, InterruptedException {
         String seen = "it is going down";
         while (elapsed().compareTo(given) < 0) {
             pause("rebooting", seen);
@@ -69,7 +69,7 @@ final class RebootWatch {
             if (now.isStarting() || missing.containsValue("activating")) {
                 seen = "it has booted, and its services are starting";
                 try {
-                    startup.check(host);
+                    host.checkInterruptedMembers();
                 } catch (Failure failure) {
                     if (failure.kind() != Failure.Kind.UNREACHABLE) {
                         throw failure;

@@ -6,8 +6,12 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.host.DataMountCheck;
+import dev.rappel.modules.etcd.host.HostProblem;
+import dev.rappel.modules.etcd.host.MemberRebootArguments;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Keeps the quorum of every etcd cluster that has a member on an interrupted host. */
 public final class EtcdGuard implements ServiceGuard {
@@ -22,6 +26,9 @@ public final class EtcdGuard implements ServiceGuard {
             throws Failure, InterruptedException {
         HostMembers onHost =
                 HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), targets);
+        if (targets.contains(new Disruption.WholeHost())) {
+            requireDataAfterReboot(host, onHost, settings);
+        }
         boolean alone =
                 onHost.members().stream().filter(HostMembers.Member::isRunning).count() == 1;
         List<ServiceMember> affected = new ArrayList<>();
@@ -34,5 +41,33 @@ public final class EtcdGuard implements ServiceGuard {
                     .ifPresent(affected::add);
         }
         return affected;
+    }
+
+    /** Also covers members that are down: they would start empty just the same. */
+    private static void requireDataAfterReboot(
+            HostAccess host, HostMembers onHost, GuardSettings settings)
+            throws Failure, InterruptedException {
+        // Outside a task, hosts are only being ordered; etcd.reboot checks with its own argument.
+        if (settings.taskArguments(host.name())
+                .filter(arguments -> !(arguments instanceof MemberRebootArguments))
+                .isEmpty()) {
+            return;
+        }
+        for (HostMembers.Member member : onHost.members()) {
+            if (member.kind() == HostMembers.Kind.OTHER) {
+                continue;
+            }
+            Optional<HostProblem> loss =
+                    DataMountCheck.ofUnit(
+                            host,
+                            member.unit(),
+                            settings.fromVariables(EtcdGuardSettings.Mounts.class, host.name())
+                                    .assumeMounted());
+            if (loss.isPresent()) {
+                throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
+                        .why(loss.get().what())
+                        .help(loss.get().help());
+            }
+        }
     }
 }

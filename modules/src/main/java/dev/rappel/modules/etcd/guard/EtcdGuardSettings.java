@@ -22,6 +22,11 @@ record EtcdGuardSettings(
     record ConfiguredUnit(
             @DefaultFromVariable(MemberAccess.UNIT_VARIABLE) @DefaultValue("etcd") String unit) {}
 
+    /** Read only before a reboot. */
+    record Mounts(
+            @DefaultFromVariable("etcd_assume_mounted") @DefaultValue("false")
+                    boolean assumeMounted) {}
+
     static String unit(GuardSettings settings, String host) throws Failure {
         Optional<MemberAccess> own = ofTask(settings, host);
         return own.isPresent()

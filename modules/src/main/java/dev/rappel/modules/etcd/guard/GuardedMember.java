@@ -10,6 +10,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param status what it reported beforehand; empty if it did not answer
  * @param refusal why it refuses our reads although it answers; it then refuses a transfer too
  * @param cluster the id of its cluster; empty if no member of it could be queried
+ * @param crashes watches its unit while it starts; empty if no unit runs it
  * @param peers the peer connections that worked right before the interruption
  */
 record GuardedMember(
@@ -49,6 +51,7 @@ record GuardedMember(
         Optional<MemberStatus> status,
         Optional<String> refusal,
         Optional<Long> cluster,
+        Optional<CrashLoopWatch> crashes,
         AtomicReference<@Nullable PeerConnections> peers)
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -93,6 +96,9 @@ record GuardedMember(
                             state.answered().stream()
                                     .map(answered -> answered.status().cluster())
                                     .findFirst(),
+                            member.kind() == HostMembers.Kind.UNIT
+                                    ? Optional.of(new CrashLoopWatch(member.unit()))
+                                    : Optional.empty(),
                             new AtomicReference<>());
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
@@ -198,21 +204,26 @@ record GuardedMember(
     }
 
     /** Queries the cluster; before an act, also records which peer connections work. */
-    private GuardVerdict judgeNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
- ClusterState state = ClusterSurvey.of(host, connections);
- if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
-  return judge(host, situation, state);
- }
- Countdown fresh = new Countdown(MAX_STATE_AGE);
- PeerConnections before = PeerConnections.beforeRestart(host, connections, state);
- // Not checked in a plan, whose earlier acts may repair the peer.
- List<ClusterProblem> isolated = before.isolatedPeers(host);
- if (!isolated.isEmpty()) {
-  return new GuardVerdict.Denied(GuardVerdict.Reason.PEERS_UNHEALTHY, ClusterProblem.seen(isolated), ClusterProblem.help(isolated), ModuleCall.nothing());
- }
- peers.set(before);
- return judge(host, situation, fresh.isOver() ? ClusterSurvey.of(host, connections) : state);
-}
+    private GuardVerdict judgeNow(HostAccess host, Situation situation)
+            throws Failure, InterruptedException {
+        ClusterState state = ClusterSurvey.of(host, connections);
+        if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
+            return judge(host, situation, state);
+        }
+        Countdown fresh = new Countdown(MAX_STATE_AGE);
+        PeerConnections before = PeerConnections.beforeRestart(host, connections, state);
+        // Not checked in a plan, whose earlier acts may repair the peer.
+        List<ClusterProblem> isolated = before.isolatedPeers(host);
+        if (!isolated.isEmpty()) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.PEERS_UNHEALTHY,
+                    ClusterProblem.seen(isolated),
+                    ClusterProblem.help(isolated),
+                    ModuleCall.nothing());
+        }
+        peers.set(before);
+        return judge(host, situation, fresh.isOver() ? ClusterSurvey.of(host, connections) : state);
+    }
 
     private GuardVerdict judge(HostAccess host, Situation situation, ClusterState state)
             throws Failure, InterruptedException {
@@ -310,15 +321,23 @@ record GuardedMember(
     }
 
     @Override
+    public void checkStartup(HostAccess host) throws Failure, InterruptedException {
+        if (crashes.isPresent()) {
+            crashes.get().check(host);
+        }
+    }
+
+    @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.startDeadline());
-        CrashLoopWatch crashes = new CrashLoopWatch(unit);
+
         long reported = 0;
         while (true) {
-            Optional<HostMembers.Member> member =
-                    HostMembers.query(host, unit, List.of()).find(unit);
             HostMembers.State state =
-                    member.map(HostMembers.Member::state).orElse(HostMembers.State.STOPPED);
+                    HostMembers.query(host, unit, List.of())
+                            .find(unit)
+                            .map(HostMembers.Member::state)
+                            .orElse(HostMembers.State.STOPPED);
             if (state == HostMembers.State.STOPPED) {
                 return false;
             }
@@ -333,9 +352,7 @@ record GuardedMember(
                 }
                 return true;
             }
-            if (member.filter(found -> found.kind() == HostMembers.Kind.UNIT).isPresent()) {
-                crashes.check(host);
-            }
+            checkStartup(host);
             if (time.isOver()) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,

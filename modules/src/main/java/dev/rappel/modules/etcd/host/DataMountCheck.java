@@ -11,10 +11,19 @@ import java.util.stream.Stream;
  * Checks that a member finds its data and WAL again after a reboot. On a missing mount etcd starts
  * empty, and a single member then serves as a new cluster.
  */
-final class DataMountCheck {
+public final class DataMountCheck {
     private static final String SCRIPT = ScriptFactory.text(DataMountCheck.class, "mounts.sh");
 
     private DataMountCheck() {}
+
+    /** Checks the member of a unit, unless it neither runs nor starts with the host. */
+    public static Optional<HostProblem> ofUnit(HostAccess host, String unit, boolean assumeMounted)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = new MemberDiscovery(ProgramVersionCache.kept()).on(host, unit);
+        return member.process().isPresent() || member.startsWithHost()
+                ? problem(host, member, assumeMounted)
+                : Optional.empty();
+    }
 
     /**
      * @param assumeMounted whether the operator vouches for the mounts; data in memory is still
@@ -23,10 +32,13 @@ final class DataMountCheck {
     static Optional<HostProblem> problem(
             HostAccess host, DiscoveredMember member, boolean assumeMounted)
             throws Failure, InterruptedException {
+        // Only root can see which of the configured directories holds the database.
         Stream<String> data =
                 member.data().stream()
                         .filter(dir ->
-                                dir.isOpen() || (member.process().isEmpty() && dir.dbBytes() > 0))
+                                dir.isOpen()
+                                        || !member.isRoot()
+                                        || (member.process().isEmpty() && dir.dbBytes() > 0))
                         .flatMap(dir ->
                                 Stream.of(
                                         dir.path(),

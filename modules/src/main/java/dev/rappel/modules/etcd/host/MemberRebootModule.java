@@ -160,14 +160,7 @@ public final class MemberRebootModule
             return reboot.act(host, host(call), act);
         }
         Predicate<MemberAlarm> known = MemberRestartModule.known(host, member(call));
-        Value.Fields given =
-                reboot.act(
-                        host,
-                        host(call),
-                        act,
-                        PlannedMemberStart.of(act).supervisor() instanceof SystemdUnit
-                                ? new CrashLoopWatch(call.args().access().unit())::check
-                                : _ -> {});
+        Value.Fields given = reboot.act(host, host(call), act);
         MemberRestartModule.awaitService(host, member(call), act, known);
         return given;
     }
