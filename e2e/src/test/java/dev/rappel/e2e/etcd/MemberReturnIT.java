@@ -10,6 +10,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,6 +70,35 @@ final class MemberReturnIT {
     }
 
     @Test
+    void a_restart_that_was_never_verified_stops_the_next_roll() throws Exception {
+        TestRoll roll =
+                site.cluster(
+                        ClusterSpec.of(3, TestSite.NEW)
+                                .style(ConfigStyle.ENV)
+                                .tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        roll.lead("etcd3");
+        on(
+                roll,
+                "echo ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem >> /etc/etcd.env && systemctl restart etcd");
+        Map<String, String> before = roll.processes();
+        Path restart = play(roll, "systemd: {name: etcd, state: restarted}");
+        Path health = play(roll, "etcd.health: {timeout: 1s}");
+
+        assertThat(
+                        run(roll, 4, restart, "-l", "etcd2,etcd3", "-e", "etcd_quorum_timeout=2s")
+                                .replaceAll("\\s+", " "))
+                .contains("etcd2 → etcd1", "-l etcd1");
+        assertThat(roll.processes()).isEqualTo(before);
+        LocalCommand.Result checked = roll.rappel("run", health, "-y");
+        assertThat(checked.ok()).isFalse();
+        assertThat(checked.out() + checked.err()).contains("new peer connections fail");
+
+        on(roll, "sed -i /CRL/d /etc/etcd.env");
+        run(roll, 0, restart, "-l", "etcd1");
+        run(roll, 0, health);
+    }
+
+    @Test
     void options_are_judged_in_the_plan_and_a_peer_url_moves_after_member_update()
             throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
@@ -119,10 +149,15 @@ final class MemberReturnIT {
             on(
                     roll,
                     "systemctl stop etcd && mkdir /srv/fast && mv /var/lib/etcd/member /srv/fast && mount --bind /srv/fast /var/lib/etcd && systemctl start etcd");
-            for (Path playbook : List.of(reboot, play(roll, "etcd.reboot: {}"), play(roll, "command: {cmd: systemctl reboot, disrupts: host}"))) {
- assertThat(run(roll, 4, playbook)).contains("/etc/fstab", "etcd_assume_mounted");
- assertThat(roll.rappel("plan", playbook, "-e", "etcd_assume_mounted=true").status()).isZero();
-}
+            for (Path playbook :
+                    List.of(
+                            reboot,
+                            play(roll, "etcd.reboot: {}"),
+                            play(roll, "command: {cmd: systemctl reboot, disrupts: host}"))) {
+                assertThat(run(roll, 4, playbook)).contains("/etc/fstab", "etcd_assume_mounted");
+                assertThat(roll.rappel("plan", playbook, "-e", "etcd_assume_mounted=true").status())
+                        .isZero();
+            }
 
             on(
                     roll,
@@ -143,10 +178,12 @@ final class MemberReturnIT {
     }
 
     private static Path play(TestRoll roll, String task) throws Exception {
- return roll.written(task.substring(0, task.indexOf(':')) + ".yml", "- {hosts: etcd, become: true, serial: 1, tasks: [{" + task + "}]}\n");
-}
+        return roll.written(
+                task.substring(0, task.indexOf(':')) + ".yml",
+                "- {hosts: etcd, become: true, serial: 1, tasks: [{" + task + "}]}\n");
+    }
 
-private static String on(TestRoll roll, String script) throws Exception {
+    private static String on(TestRoll roll, String script) throws Exception {
         LocalCommand.Result result = roll.host("etcd1").exec(script);
         assertThat(result.ok()).as(result.err()).isTrue();
         return result.out();
