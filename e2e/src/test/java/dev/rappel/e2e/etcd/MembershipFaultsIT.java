@@ -119,12 +119,18 @@ final class MembershipFaultsIT {
         assertThat(roll.versions().values()).contains("3.6.14", "3.7.1");
         LabCluster.wipe(List.of(site.host("etcd2")));
 
-        TestRoll replaced = roll.knowing("etcd1", "etcd3", "etcd4");
-        assertThat(run(replaced, 0, "-e", "etcd_remove=etcd2"))
+        Path cancel = Command.PLAYBOOKS.resolve("etcd-downgrade-cancel.yml");
+TestRoll survivors = roll.knowing("etcd1", "etcd3");
+run(survivors, 0, "-e", "etcd_remove=etcd2");
+LocalCommand.Result blocked = survivors.rappel("plan", cancel);
+assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(REFUSED);
+assertThat(blocked.out() + blocked.err()).contains("two voters", PLAYBOOK.getFileName().toString());
+
+TestRoll replaced = roll.knowing("etcd1", "etcd3", "etcd4"); assertThat(run(replaced, 0))
                 .contains("enabled → off", "members run 3.6 and 3.7");
         LocalCommand.Result back =
                 replaced.rappel(
-                        "run", Command.PLAYBOOKS.resolve("etcd-downgrade-cancel.yml"), "-y");
+                        "run", cancel, "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
         assertThat(exec("etcd1", "/usr/local/bin/etcdctl endpoint status --cluster").lines())
                 .hasSize(3)

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
@@ -94,6 +95,7 @@ final class PreflightChecks {
         authentication();
         if (args.back()) {
             found.addAll(HostChecks.lostOptions(situation, args, route));
+            twoVotersOnRollback();
             return;
         }
         pending();
@@ -241,6 +243,25 @@ final class PreflightChecks {
                         "promote or remove it first: etcdctl member promote "
                                 + id
                                 + "; or set etcd_allow_learners: true");
+    }
+
+    /**
+     * Members that are down or already on the target need no restart that the quorum would miss.
+     */
+    private void twoVotersOnRollback() {
+        ClusterState cluster = situation.cluster();
+        boolean restartsVoter =
+                cluster.answered().stream()
+                        .filter(member -> !member.status().learner())
+                        .flatMap(member -> MinorVersion.parse(member.status().version()).stream())
+                        .anyMatch(minor -> !minor.equals(route.to()));
+        if (cluster.voters().size() == 2 && restartsVoter) {
+            found.add(
+                    new ClusterProblem(
+                            "the cluster",
+                            "it has two voters and needs both, so neither can be restarted",
+                            "add a new host to the group etcd and run etcd-replace-member.yml, then run this playbook again"));
+        }
     }
 
     private void members() {

@@ -212,7 +212,6 @@ final class PreflightChecksTest {
     void a_way_back_is_open_to_a_cluster_that_is_not_well_but_not_where_accounts_would_be_lost() {
         back = true;
         alarms = List.of(new MemberAlarm(2, "NOSPACE"));
-        size = 2;
         free = 0;
         ahead = 90;
         type = "forking";
@@ -223,6 +222,16 @@ final class PreflightChecksTest {
         assertThat(ClusterProblem.seen(to("3.5"))).contains("authentication is on");
         versions.replaceAll(_ -> "3.5.31");
         assertThat(ClusterProblem.help(to("3.6"))).contains("bring it to 3.5.32 or newer first");
+    }
+
+    @Test
+    void a_rollback_with_two_voters_is_blocked_only_if_one_must_restart() {
+        back = true;
+        size = 2;
+        downgrade = Optional.of(new MemberStatus.Downgrade(true, "3.6"));
+        assertThat(to("3.7")).isEmpty();
+        versions.set(0, "3.6.14");
+        assertThat(ClusterProblem.help(to("3.7"))).contains("etcd-replace-member.yml");
     }
 
     /** Its flags stand in a script, and no process shows them. */
