@@ -13,6 +13,7 @@
   tasks:
     - name: Check the cluster health
       etcd.health:
+        spare_hosts: true # the host of a removed member still has its data
       run_once: true
       register: health
 

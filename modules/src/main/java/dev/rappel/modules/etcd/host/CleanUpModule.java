@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,11 @@ import java.util.stream.Stream;
 /** Removes old programs and copies of the configuration that earlier changes left on a host. */
 final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.State> {
     /** A file or folder, with its size. */
-    record Leftover(String path, long bytes) {}
+    record Leftover(String path, long bytes) {
+        boolean isRemovedData() {
+            return path.contains("/member.removed-");
+        }
+    }
 
     record State(DiscoveredMember member, List<Leftover> leftovers) {
         State {
@@ -93,6 +98,8 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
     static List<Leftover> leftovers(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         List<String> parameters = new ArrayList<>(List.of(member.unit()));
+        // Until the member has been restarted, a backup may be the only copy of what it runs with.
+        parameters.add(member.runsOldConfig() ? "keep-backups" : "list-backups");
         for (Program program : member.programs().values()) {
             parameters.add(program.path());
             program.link().map(VersionLink::path).ifPresent(parameters::add);
@@ -137,7 +144,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         if (state.leftovers.isEmpty()) {
             return new Change.None<>();
         }
-        if (state.member.isUnit() && !state.member.isWell()) {
+        if (state.member.isUnit() && !state.member.isWell() && !isRetired(state)) {
             return new Change.Blocked<>(
                     "the member does not serve, and may still need the files kept by earlier"
                             + " changes",
@@ -149,15 +156,33 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                     "restart it first: etcd-rolling-restart.yml");
         }
         List<Act> acts =
+                // The data of a removed member goes last: a second run recognizes a retired host by
+                // it.
                 state.leftovers.stream()
+                        .sorted(Comparator.comparing(Leftover::isRemovedData))
                         .map(old ->
                                 Act.quiet(
                                         Act.Kind.REMOVE,
                                         old.path(),
                                         QuantityText.size(old.bytes()),
-                                        ScriptFactory.step("rm -rf -- \"$1\"", old.path())))
+                                        ScriptFactory.step(
+                                                MemberDiscovery.text("remove-leftover.sh"),
+                                                old.path())))
                         .toList();
         return new Change.Some<>(acts, new State(state.member, List.of()), Set.of());
+    }
+
+    /**
+     * Whether the host is as {@code etcd.leave} leaves it: the unit disabled, and its data moved
+     * aside.
+     */
+    private static boolean isRetired(State state) {
+        DiscoveredMember member = state.member;
+        return member.process().isEmpty()
+                && !member.isComing()
+                && !member.startsWithHost()
+                && state.leftovers.stream().anyMatch(Leftover::isRemovedData)
+                && member.data().stream().allMatch(directory -> directory.dbBytes() == 0);
     }
 
     @Override

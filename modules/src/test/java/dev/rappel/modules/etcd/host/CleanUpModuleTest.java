@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.LocalHost;
+import dev.rappel.modules.ScriptFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,5 +56,34 @@ final class CleanUpModuleTest {
         assertThat(CleanUpModule.leftovers(new LocalHost(root.resolve("own")), member))
                 .map(leftover -> root.relativize(Path.of(leftover.path())).toString())
                 .containsExactlyInAnyOrderElementsOf(leftovers);
+    }
+
+    @Test
+    void backups_of_the_members_files_go_once_it_runs_with_the_new_ones() throws Exception {
+        Path directory = Files.createDirectory(root.toRealPath().resolve("etc"));
+        Path store = root.resolve("own/backup");
+        Path backups = Files.createDirectories(Path.of(store + directory.toString()));
+        Path backup = Files.createFile(backups.resolve(".etcd.env.rappel-before"));
+        Path foreign = Files.createFile(backups.resolve(".hosts.rappel-before"));
+        LocalHost host = new LocalHost(root.resolve("own"));
+        String file = TestMember.text("env", directory + "/etcd.env", "A=b");
+
+        assertThat(
+                        CleanUpModule.leftovers(
+                                host, TestMember.of(file, "pid 7", "show NeedDaemonReload=yes")))
+                .isEmpty();
+        assertThat(CleanUpModule.leftovers(host, TestMember.of(file)))
+                .map(CleanUpModule.Leftover::path)
+                .containsExactly(backup.toString());
+
+        Files.delete(foreign);
+        assertThat(
+                        host.run(
+                                        ScriptFactory.reading(
+                                                MemberDiscovery.text("remove-leftover.sh"),
+                                                backup.toString()))
+                                .ok())
+                .isTrue();
+        assertThat(root.resolve("own")).isEmptyDirectory();
     }
 }
