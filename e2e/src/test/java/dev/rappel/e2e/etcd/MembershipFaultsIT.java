@@ -65,28 +65,33 @@ final class MembershipFaultsIT {
         }
     }
 
-    @Test void clean_up_covers_a_retired_host_and_spares_a_stopped_member() throws Exception {
- TestRoll roll = site.cluster(ClusterSpec.of(4, TestSite.NEW));
- Path cleanUp = Command.PLAYBOOKS.resolve("etcd-clean-up.yml");
- run(roll, 0, "-e", "etcd_remove=etcd4");
- exec("etcd1", """
+    @Test
+    void clean_up_covers_a_retired_host_and_spares_a_stopped_member() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).withLearner());
+        Path cleanUp = Command.PLAYBOOKS.resolve("etcd-clean-up.yml");
+        run(roll, 0, "-e", "etcd_remove=etcd4");
+        exec(
+                "etcd1",
+                """
                 mkdir -p /run/systemd/system/etcd.service.d
                 printf '[Service]\\nTimeoutStartSec=190s\\n' > /run/systemd/system/etcd.service.d/99-rappel-start.conf
                 systemctl daemon-reload
                 """);
 
- exec("etcd2", "systemctl stop etcd");
- assertThat(roll.rappel("run", cleanUp, "-y").status()).isEqualTo(REFUSED);
- assertThat(exec("etcd4", "ls /var/lib/etcd")).contains("member.removed-");
+        exec("etcd2", "systemctl stop etcd");
+        assertThat(roll.rappel("run", cleanUp, "-y").status()).isEqualTo(REFUSED);
+        assertThat(exec("etcd4", "ls /var/lib/etcd")).contains("member.removed-");
 
- exec("etcd2", "systemctl start etcd");
- LocalCommand.Result cleaned = roll.rappel("run", cleanUp, "-y");
- assertThat(cleaned.status()).as(cleaned.out() + cleaned.err()).isZero();
- assertThat(exec("etcd4", "ls /var/lib/etcd")).isEmpty();
- assertThat(exec("etcd1", "systemctl show -p DropInPaths etcd")).doesNotContain("rappel-start");
-}
+        exec("etcd2", "systemctl start etcd");
+        LocalCommand.Result cleaned = roll.rappel("run", cleanUp, "-y");
+        assertThat(cleaned.status()).as(cleaned.out() + cleaned.err()).isZero();
+        assertThat(exec("etcd4", "ls /var/lib/etcd")).isEmpty();
+        assertThat(exec("etcd1", "systemctl show -p DropInPaths etcd"))
+                .doesNotContain("rappel-start");
+    }
 
-@Test void a_join_is_validated_given_up_and_run_again() throws Exception {
+    @Test
+    void a_join_is_validated_given_up_and_run_again() throws Exception {
         TestRoll roll =
                 site.cluster(ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV))
                         .knowing("etcd1", "etcd2");
@@ -140,17 +145,17 @@ final class MembershipFaultsIT {
         LabCluster.wipe(List.of(site.host("etcd2")));
 
         Path cancel = Command.PLAYBOOKS.resolve("etcd-downgrade-cancel.yml");
-TestRoll survivors = roll.knowing("etcd1", "etcd3");
-run(survivors, 0, "-e", "etcd_remove=etcd2");
-LocalCommand.Result blocked = survivors.rappel("plan", cancel);
-assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(REFUSED);
-assertThat(blocked.out() + blocked.err()).contains("two voters", PLAYBOOK.getFileName().toString());
+        TestRoll survivors = roll.knowing("etcd1", "etcd3");
+        run(survivors, 0, "-e", "etcd_remove=etcd2");
+        LocalCommand.Result blocked = survivors.rappel("plan", cancel);
+        assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(REFUSED);
+        assertThat(blocked.out() + blocked.err())
+                .contains("two voters", PLAYBOOK.getFileName().toString());
 
-TestRoll replaced = roll.knowing("etcd1", "etcd3", "etcd4"); assertThat(run(replaced, 0))
-                .contains("enabled → off", "members run 3.6 and 3.7");
-        LocalCommand.Result back =
-                replaced.rappel(
-                        "run", cancel, "-y");
+        TestRoll replaced = roll.knowing("etcd1", "etcd3", "etcd4");
+        assertThat(run(replaced, 0))
+                .contains("enabled → off", "members run 3.6 and 3.7", "root:root");
+        LocalCommand.Result back = replaced.rappel("run", cancel, "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
         assertThat(exec("etcd1", "/usr/local/bin/etcdctl endpoint status --cluster").lines())
                 .hasSize(3)

@@ -93,7 +93,7 @@ final class BinaryReplacement implements ProgramReplacement {
                 Act.Kind.CREATE,
                 folder,
                 String.join(", ", state.wanted().keySet().stream().sorted().toList())
-                        + " staged and verified",
+                        + " staged and verified, 0755, root:root",
                 steps.toArray(Step[]::new));
     }
 

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /** Writes the files of a member's configuration, and puts them back. */
 public final class ConfigFileInstaller {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final String NEW_MODE = "644";
+    private static final String NEW_OWNER = "root:root";
     private static final Pattern SECRET =
             Pattern.compile("discovery-password|ETCD_DISCOVERY_PASSWORD|ETCDCTL_(PASSWORD|USER)");
 
@@ -77,7 +79,8 @@ public final class ConfigFileInstaller {
         return new Act(
                 old.isPresent() ? Act.Kind.CHANGE : Act.Kind.CREATE,
                 file.path(),
-                described(done, file),
+                (old.isPresent() ? "" : "new, 0" + NEW_MODE + ", " + NEW_OWNER + ";\n")
+                        + described(done, file),
                 Optional.of(new Act.Difference(text(file.before()), text(file.after()))),
                 false,
                 steps);
@@ -102,8 +105,8 @@ public final class ConfigFileInstaller {
                 new Upload(
                         FileContent.Inline.of(text(text)),
                         path,
-                        old.map(FoundText::mode).orElse("644"),
-                        Optional.of(old.map(FoundText::owner).orElse("root:root"))));
+                        old.map(FoundText::mode).orElse(NEW_MODE),
+                        Optional.of(old.map(FoundText::owner).orElse(NEW_OWNER))));
     }
 
     /** A text as a value, as a secret where a password is in it. */
@@ -121,8 +124,8 @@ public final class ConfigFileInstaller {
                             old.map(FoundText::role).orElse(DiscoveredMember.Role.UNIT),
                             file.path(),
                             file.after(),
-                            old.map(FoundText::mode).orElse("644"),
-                            old.map(FoundText::owner).orElse("root:root"),
+                            old.map(FoundText::mode).orElse(NEW_MODE),
+                            old.map(FoundText::owner).orElse(NEW_OWNER),
                             member.clock());
             if (old.isPresent()) {
                 texts.set(texts.indexOf(old.get()), now);

@@ -53,7 +53,7 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
         return Act.quiet(
                         Act.Kind.CREATE,
                         path,
-                        version + ", needed to restore snapshots",
+                        version + ", needed to restore snapshots; mode, owner and group of " + etcd,
                         MemberScripts.run("add-binary.sh", DEADLINE, path, staged, etcd))
                 .detailing(Map.of("to", version));
     }

@@ -22,7 +22,12 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> righ
      * @param mode permission bits in octal
      * @param owner {@code user:group}
      */
-    record Rights(String mode, String owner) {}
+    record Rights(String mode, String owner) {
+        /** As a plan shows them, such as {@code 0644, root:root}. */
+        String describe() {
+            return "0".repeat(Math.max(0, 4 - mode.length())) + mode + ", " + owner;
+        }
+    }
 
     static MemberFileOwnership of(
             HostAccess host, DiscoveredMember member, Collection<String> paths)

@@ -272,7 +272,13 @@ final class NewMemberSetup {
         binaryFiles.forEach((path, file) -> {
             if (!here.has(path, file.sha256())) {
                 acts.add(
-                        Act.quiet(Act.Kind.CREATE, path, "as on " + source.name())
+                        Act.quiet(
+                                        Act.Kind.CREATE,
+                                        path,
+                                        "as on "
+                                                + source.name()
+                                                + ", "
+                                                + there.of(file.like()).describe())
                                 .having(
                                         List.of(
                                                 new JoinStep.CopyFile(
@@ -290,7 +296,7 @@ final class NewMemberSetup {
                         Act.quiet(
                                 Act.Kind.CREATE,
                                 log,
-                                "empty log file",
+                                "empty log file, " + rights.describe(),
                                 new Step.Put(
                                         new Upload(
                                                 FileContent.Inline.of(new Value.Text("")),
@@ -348,11 +354,13 @@ final class NewMemberSetup {
 
     private Optional<Act> folders(MemberFileOwnership there, JoiningHostState here) {
         List<String> made = new ArrayList<>();
+        List<String> described = new ArrayList<>();
         List<String> words = new ArrayList<>();
         folders.forEach((path, like) -> {
             if (!here.folders().contains(path)) {
                 MemberFileOwnership.Rights rights = there.ofFolder(like);
                 made.add(path);
+                described.add(rights.describe());
                 words.addAll(List.of(rights.mode(), rights.owner(), path));
             }
         });
@@ -362,7 +370,7 @@ final class NewMemberSetup {
                         Act.quiet(
                                 Act.Kind.CREATE,
                                 String.join(", ", made),
-                                "with mode and owner as on " + source.name(),
+                                "as on " + source.name() + ": " + String.join("; ", described),
                                 ScriptFactory.step(
                                         ScriptFactory.text(NewMemberSetup.class, "folders.sh"),
                                         words.toArray(String[]::new))));
@@ -380,7 +388,11 @@ final class NewMemberSetup {
         return new Act(
                         Act.Kind.CREATE,
                         path,
-                        file.changed() ? from + ", with names and addresses of its own" : from,
+                        from
+                                + (file.changed()
+                                        ? ", with names and addresses of its own, "
+                                        : ", ")
+                                + rights.describe(),
                         file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
                         false,
                         List.of(put))
@@ -389,18 +401,18 @@ final class NewMemberSetup {
     }
 
     private Act program(DiscoveredMember.Program program) {
+        MemberFileOwnership.Rights rights = new MemberFileOwnership.Rights("755", "root:root");
         return Act.quiet(
                         Act.Kind.CREATE,
                         program.path(),
                         program.version().map(v -> v.written() + ", ").orElse("")
                                 + "as on "
-                                + source.name())
+                                + source.name()
+                                + ", "
+                                + rights.describe())
                 .having(
                         List.of(
                                 new JoinStep.CopyFile(
-                                        source.name(),
-                                        program.path(),
-                                        program.path(),
-                                        new MemberFileOwnership.Rights("755", "root:root"))));
+                                        source.name(), program.path(), program.path(), rights)));
     }
 }

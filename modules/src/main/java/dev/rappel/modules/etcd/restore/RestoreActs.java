@@ -37,8 +37,8 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
         return Act.quiet(
                 Act.Kind.CREATE,
                 folder,
-                "the data of the snapshot, %s, beside the present data"
-                        .formatted(QuantityText.size(snapshot.content().size())),
+                "the data of the snapshot, %s, beside the present data, with the owner and group of %s"
+                        .formatted(QuantityText.size(snapshot.content().size()), member.dataDir()),
                 step("folder.sh", MARGIN, member.dataDir(), member.owner()),
                 new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
                 step("unpack.sh", args.deadline(), words.toArray(String[]::new)));

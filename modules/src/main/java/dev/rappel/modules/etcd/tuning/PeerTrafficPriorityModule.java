@@ -119,7 +119,10 @@ public final class PeerTrafficPriorityModule
                                 PeerTrafficPriorityUnit.NAME,
                                 wanted.isEmpty()
                                         ? "packets go as they did before"
-                                        : state.description(),
+                                        : state.description()
+                                                + (kind == Act.Kind.CREATE
+                                                        ? "; new, 0644, root:root"
+                                                        : ""),
                                 install(wanted))),
                 state.with(wanted),
                 Set.of());

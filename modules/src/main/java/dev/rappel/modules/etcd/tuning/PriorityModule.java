@@ -84,6 +84,9 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
                             + ", which root may not change here");
         }
         description.addAll(state.ignored(wanted));
+        if (differs && state.installed().isEmpty()) {
+            description.add("new drop-in, 0644, root:root");
+        }
         Act act =
                 new Act(
                         Act.Kind.CHANGE,
