@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -75,14 +76,13 @@ final class JoinVersions {
     /** Cancels the downgrade and waits until no member reports it: etcd's reply proves nothing. */
     static void cancelDowngrade(HostAccess host, MemberAccessByHost connections, Duration timeout)
             throws Failure, InterruptedException {
-        long start = System.nanoTime();
+        Countdown time = new Countdown(timeout);
         while (true) {
             ClusterState cluster = ClusterQuery.at(host, connections);
             if (cluster.hasQuorum() && !isDowngradeEnabled(cluster)) {
                 return;
             }
-            Duration waited = Duration.ofNanos(System.nanoTime() - start);
-            if (waited.compareTo(timeout) > 0) {
+            if (time.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, "the downgrade was not cancelled")
                         .help("check the cluster: etcd-health.yml");
             }
@@ -96,9 +96,7 @@ final class JoinVersions {
                     }
                 }
             }
-            host.reportProgress(
-                    "waiting (%d/%ds) for the downgrade to end"
-                            .formatted(waited.toSeconds(), timeout.toSeconds()));
+            host.reportProgress("waiting " + time + " for the downgrade to end");
             host.pause(POLL_INTERVAL);
         }
     }
