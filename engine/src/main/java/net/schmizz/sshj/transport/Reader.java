@@ -6,20 +6,19 @@ import java.io.InputStream;
 import java.net.SocketTimeoutException;
 
 /**
- * Takes the place of SSHJ's class of this name, which comes later on the class path: that one keeps
- * 256 KB for each connection, as much as the largest packet may have, and five hundred hosts pay
- * 128 MB for it. The decoder takes a packet in pieces too, so a small part of that will do.
+ * Shadows SSHJ's class of the same name, which allocates a 256 KB buffer per connection: 128 MB for
+ * 500 hosts. The decoder accepts partial packets, so a small buffer is enough.
  *
- * <p>Like the rest of SSHJ 0.40 it has no seam for another one. Without this file everything works
- * as well, and needs more memory.
+ * <p>SSHJ 0.40 has no extension point for this. Without this class everything still works, with
+ * more memory.
  */
 public final class Reader extends Thread {
-    private static final int PIECE = 16 << 10;
+    private static final int BUFFER_SIZE = 16 << 10;
 
     private final TransportImpl transport;
 
     /**
-     * @param transport what gets the packets, and hears of the connection's end
+     * @param transport receives the packets and the end of the connection
      */
     public Reader(TransportImpl transport) {
         super("sshj-Reader");
@@ -31,7 +30,7 @@ public final class Reader extends Thread {
     public void run() {
         try {
             // The decoder wants a packet's first bytes before it can say how many there are.
-            InputStream in = new BufferedInputStream(transport.getConnInfo().in, PIECE);
+            InputStream in = new BufferedInputStream(transport.getConnInfo().in, BUFFER_SIZE);
             read(in, transport.getDecoder());
         } catch (IOException | RuntimeException e) {
             if (!isInterrupted()) { // else somebody has ended the connection
@@ -41,12 +40,12 @@ public final class Reader extends Thread {
     }
 
     private void read(InputStream in, Decoder decoder) throws IOException {
-        byte[] piece = new byte[PIECE];
+        byte[] piece = new byte[BUFFER_SIZE];
         int needed = 1;
         while (!isInterrupted()) {
             int count;
             try {
-                count = in.read(piece, 0, Math.min(needed, PIECE));
+                count = in.read(piece, 0, Math.min(needed, BUFFER_SIZE));
             } catch (SocketTimeoutException quiet) {
                 continue;
             }

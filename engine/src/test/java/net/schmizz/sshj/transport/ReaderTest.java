@@ -2,7 +2,12 @@ package net.schmizz.sshj.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.ssh.HostConnections;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.jar.JarFile;
 import net.schmizz.sshj.SSHClient;
 import org.junit.jupiter.api.Test;
 
@@ -16,5 +21,20 @@ final class ReaderTest {
 
     private static String place(Class<?> type) {
         return type.getProtectionDomain().getCodeSource().getLocation().toString();
+    }
+
+    /**
+     * When this fails after an upgrade, carry SSHJ's changes over to our class, then update the
+     * digest.
+     */
+    @Test
+    void the_shadowed_class_of_sshj_is_unchanged() throws Exception {
+        try (JarFile sshj = new JarFile(Path.of(URI.create(place(SSHClient.class))).toFile());
+                InputStream original =
+                        sshj.getInputStream(
+                                sshj.getEntry("net/schmizz/sshj/transport/Reader.class"))) {
+            assertThat(Sha256.of(original.readAllBytes()))
+                    .isEqualTo("4d0e93f8985999b145ba31a57b95103edcdcebdb9d72e61a4fbeab7dddecc28e");
+        }
     }
 }
