@@ -147,7 +147,7 @@ scenario_roll() {
 
 # --- Four tasks that change nothing, on many hosts --------------------------------------------------------------------
 many_up() {
-    [ "$(id -u)" = 0 ] || { echo "many needs root, for an sshd of its own" >&2; exit 1; }
+    ip link set lo up
     many=$here/many
     mkdir -p "$many" /run/sshd
     ssh-keygen -q -t ed25519 -N '' -f "$many/host"
@@ -182,6 +182,13 @@ many_ssh() {
 }
 facts_rappel() { "$rappel" facts all -i "$many/hosts.ini"; }
 scenario_many() {
+    # The sshd listens on every address, so the scenario runs in a network namespace that has only a loopback.
+    if [ -z "${BENCH_IN_NAMESPACE:-}" ]; then
+        [ "$(id -u)" = 0 ] || { echo "many needs root, for an sshd of its own" >&2; exit 1; }
+        "$rappel" --version >/dev/null # builds it while there is a network
+        BENCH_IN_NAMESPACE=1 unshare --net "$bench/run.sh" many
+        return
+    fi
     many_up
     for n in ${HOSTS:-50 100 200}; do
         many_hosts "$n"

@@ -6,7 +6,7 @@
 #   OTHER=DIR bench/run.sh …                             the rappel of a second checkout is measured in turn with this one
 #
 # Hosts are a lab's (`rappel lab up --name bench --hosts-only 3`, python3 is installed there for the peers); for `many`
-# they are addresses of this machine's loopback, 127.1.*, at an sshd of its own (needs root and openssh-server).
+# they are addresses 127.1.* of an sshd in its own network namespace (needs root, iproute2 and openssh-server).
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=lib.sh
