@@ -26,6 +26,6 @@ jdk_find() {
     echo "$1: no JDK 25 or newer found." >&2
     echo "  looked at: JAVA_HOME (${JAVA_HOME:-not set}), javac on the PATH (${jdk_path_java:-none})," >&2
     echo "             /usr/lib/jvm, /usr/java, /opt/java, /opt/jdk*, ~/.sdkman, ~/.jdks, mise, asdf, macOS's own places" >&2
-    echo "  help: install a JDK 25 (https://adoptium.net) and, if it lies elsewhere, export JAVA_HOME=/path/to/jdk-25" >&2
+    echo "  help: install a JDK 25 (https://adoptium.net) and, if it is installed elsewhere, export JAVA_HOME=/path/to/jdk-25" >&2
     return 1
 }
