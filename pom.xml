@@ -6,7 +6,7 @@
 
   <groupId>dev.rappel</groupId>
   <artifactId>rappel</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Rappel</name>
   <description>A playbook engine that changes clusters of hosts over SSH, one host at a time, and never loses a quorum.</description>
@@ -64,8 +64,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- The first three come first on purpose: jetcd mixes Netty 4.1 and 4.2, and brings a protobuf
-           that is too old for CEL. With these boms both run in one process. -->
+      <!-- These BOMs must come first: jetcd mixes Netty 4.1 and 4.2, and its protobuf is too old for CEL. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -108,7 +107,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- vertx-grpc asks for grpc 1.65; one version for all of it. -->
+      <!-- One version for all gRPC artifacts. -->
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-stub</artifactId>
@@ -195,6 +194,21 @@
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
+        <!-- Only jetcd's own client needs these; we use its messages and gRPC stubs. -->
+        <exclusions>
+          <exclusion>
+            <groupId>io.vertx</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>dev.failsafe</groupId>
+            <artifactId>failsafe</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.github.spullara.mustache.java</groupId>
@@ -315,14 +329,14 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- A process of its own: without it javac loses the -J flags below when Maven runs on 25. -->
+            <!-- Without a fork, javac loses the -J flags below when Maven runs on 25. -->
             <fork>true</fork>
             <parameters>true</parameters>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
-              <!-- Joining texts by an instruction that is linked when it is first met costs a short command 0.1 s. -->
+              <!-- Linking invokedynamic string concatenation costs a short command 0.1 s. -->
               <arg>-XDstringConcat=inline</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -363,7 +377,7 @@
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <environmentVariables>
-              <!-- Without a locale Java cannot open a file whose name is not ASCII; the launcher sees to it likewise. -->
+              <!-- Without a locale Java cannot open a file whose name is not ASCII; the launcher sets one too. -->
               <LC_ALL>C.UTF-8</LC_ALL>
             </environmentVariables>
           </configuration>
@@ -374,8 +388,8 @@
                 <excludedGroups>${unit.excludedTags}</excludedGroups>
               </configuration>
             </execution>
-            <!-- Fuzz tests replay what the fuzzer kept. In a JVM of their own: its instrumentation slows
-                 every class down, and says so line by line. -->
+            <!-- Fuzz tests replay the saved corpus in their own JVM, because the instrumentation slows
+                 down every class and logs each one. -->
             <execution>
               <id>fuzz-replay</id>
               <goals>
@@ -400,7 +414,7 @@
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <environmentVariables>
-              <!-- Ryuk's image cannot be pulled without a registry; every test removes what it made. -->
+              <!-- Ryuk's image cannot be pulled without a registry; every test removes what it created. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
               <LC_ALL>C.UTF-8</LC_ALL>
@@ -497,7 +511,7 @@
         <test.timeout>3h</test.timeout>
       </properties>
     </profile>
-    <!-- The formatter runs inside Maven's own JVM and needs 25 there; ./mvnw sees to it. -->
+    <!-- The formatter runs inside Maven's own JVM and needs 25 there; ./mvnw ensures that. -->
     <profile>
       <id>format</id>
       <activation>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.rappel</groupId>
     <artifactId>rappel</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>rappel-bench</artifactId>
   <name>Rappel :: bench</name>
@@ -32,7 +32,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- What JMH generates is not ours to mend: this module goes without the checks. -->
+          <!-- The code that JMH generates does not pass the checks, so this module skips them. -->
           <annotationProcessorPaths combine.self="override">
             <path>
               <groupId>org.openjdk.jmh</groupId>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.rappel</groupId>
     <artifactId>rappel</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>rappel-cli</artifactId>
   <name>Rappel :: cli</name>
@@ -40,7 +40,7 @@
 
   <build>
     <plugins>
-      <!-- The libraries that dist ships. Asked for there, they would lack those that its own tools bring along. -->
+      <!-- The libraries that dist ships. Resolved in dist, the list would lack those that its build tools also use. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -6,13 +6,13 @@
   <parent>
     <groupId>dev.rappel</groupId>
     <artifactId>rappel</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>rappel-dist</artifactId>
   <name>Rappel :: dist</name>
 
   <properties>
-    <!-- With false only the image is made, which is what ./rappel runs. -->
+    <!-- With false, only the image that ./rappel runs is built. -->
     <rappel.packages>true</rappel.packages>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
   </properties>
@@ -22,7 +22,7 @@
       <groupId>dev.rappel</groupId>
       <artifactId>rappel-cli</artifactId>
     </dependency>
-    <!-- These make the packages and are not in them. -->
+    <!-- Build tools that are not shipped. -->
     <dependency>
       <groupId>org.eclipse.packager</groupId>
       <artifactId>packager-rpm</artifactId>
@@ -37,6 +37,11 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <version>1.5.9</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -78,7 +83,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <!-- That of Maven itself, which ./mvnw runs on a JDK 25. -->
+              <!-- Maven's own JVM, which ./mvnw ensures is a JDK 25. -->
               <executable>${java.home}/bin/java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>

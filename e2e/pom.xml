@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.rappel</groupId>
     <artifactId>rappel</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>rappel-e2e</artifactId>
   <name>Rappel :: e2e</name>

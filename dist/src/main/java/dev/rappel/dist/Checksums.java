@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes what {@code sha256sum --check} reads. */
+/** Writes a checksum file for {@code sha256sum --check}. */
 final class Checksums {
     private Checksums() {}
 

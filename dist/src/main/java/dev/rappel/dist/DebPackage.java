@@ -15,16 +15,15 @@ final class DebPackage {
 
     private DebPackage() {}
 
-    static Path write(FileTree image, String version, String machine, Path folder)
+    static Path write(FileTree image, String version, String machine, Path directory)
             throws IOException {
         String architecture = machine.equals("aarch64") ? "arm64" : "amd64";
-        // A tilde sorts before the release that it leads to.
-        String debian = version.replace("-SNAPSHOT", "~snapshot");
-        Path file = folder.resolve("rappel_" + debian + "_" + architecture + ".deb");
-        Path parts = Files.createTempDirectory(folder, "deb");
+
+        Path file = directory.resolve("rappel_" + version + "_" + architecture + ".deb");
+        Path parts = Files.createTempDirectory(directory, "deb");
         long size = 0;
         for (FileTree.Entry entry : image.entries()) {
-            size += entry.isFolder() ? 0 : Files.size(entry.file());
+            size += entry.isDirectory() ? 0 : Files.size(entry.file());
         }
         Path control =
                 Files.writeString(
@@ -42,13 +41,13 @@ final class DebPackage {
                          %s
                         """
                                 .formatted(
-                                        debian,
+                                        version,
                                         architecture,
                                         PackageDescription.MAINTAINER,
                                         size / 1024,
                                         PackageDescription.SUMMARY,
                                         PackageDescription.DESCRIPTION.replace("\n", "\n ")));
-        FileTree about =
+        FileTree controlFiles =
                 new FileTree(List.of(new FileTree.Entry("control", control)), image.time());
         try (OutputStream out = Files.newOutputStream(file);
                 ArArchiveOutputStream ar = new ArArchiveOutputStream(out)) {
@@ -59,9 +58,11 @@ final class DebPackage {
             for (Path part :
                     List.of(
                             format,
-                            TarArchive.write(about, ".", parts.resolve("control.tar.gz")),
+                            TarArchive.write(controlFiles, ".", parts.resolve("control.tar.gz")),
                             TarArchive.write(
-                                    zshFolder(image), "./usr", parts.resolve("data.tar.gz")))) {
+                                    withDebianZshPath(image),
+                                    "./usr",
+                                    parts.resolve("data.tar.gz")))) {
                 ar.putArchiveEntry(
                         new ArArchiveEntry(
                                 part.getFileName().toString(),
@@ -78,8 +79,8 @@ final class DebPackage {
         return file;
     }
 
-    /** Debian's zsh looks for completions of packages in a folder of its own. */
-    private static FileTree zshFolder(FileTree image) {
+    /** Moves the zsh completions to the directory in which Debian's zsh looks for them. */
+    private static FileTree withDebianZshPath(FileTree image) {
         return new FileTree(
                 image.entries().stream()
                         .map(e ->

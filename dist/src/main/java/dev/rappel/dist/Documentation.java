@@ -7,14 +7,12 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The manual, man pages, completions of shells, and the schema of playbooks. */
+/** Writes the manual, the man pages, the shell completions and the playbook schema. */
 final class Documentation {
     private Documentation() {}
 
     /**
-     * Writes all of it below {@code share}.
-     *
-     * @param project the folder of the checkout
+     * @param project the root of the checkout
      */
     static void write(Path project, Path share) throws IOException {
         Path manual = share.resolve("doc/rappel");
@@ -31,7 +29,7 @@ final class Documentation {
                 share.resolve("fish/vendor_completions.d/rappel.fish"));
         StringWriter schema = new StringWriter();
         Main.commandLine("schema").setOut(new PrintWriter(schema)).execute("schema");
-        Path folder = Files.createDirectories(share.resolve("rappel"));
-        Files.writeString(folder.resolve("playbook.schema.json"), schema.toString());
+        Path directory = Files.createDirectories(share.resolve("rappel"));
+        Files.writeString(directory.resolve("playbook.schema.json"), schema.toString());
     }
 }

@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Files to be packaged, in an order and with times and rights that are the same on every machine.
+ * Files to package, with an order, times and modes that are the same on every machine.
  *
- * @param entries folders come before what is in them
+ * @param entries each directory precedes its contents
  */
 record FileTree(List<Entry> entries, Instant time) {
     private static final int EXECUTABLE = 0755;
     private static final int READABLE = 0644;
 
     /**
-     * A file or folder.
+     * A file or directory.
      *
-     * @param name its path from the top, with {@code /}
+     * @param name its relative path, separated by {@code /}
      */
     record Entry(String name, Path file) {
-        boolean isFolder() {
+        boolean isDirectory() {
             return Files.isDirectory(file);
         }
 
@@ -37,19 +37,19 @@ record FileTree(List<Entry> entries, Instant time) {
         entries = List.copyOf(entries);
     }
 
-    /** All below a folder. */
-    static FileTree of(Path top, Instant time) throws IOException {
+    /** Lists a directory recursively. */
+    static FileTree of(Path root, Instant time) throws IOException {
         List<Entry> entries = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(top)) {
-            files.filter(f -> !f.equals(top))
-                    .map(f -> new Entry(top.relativize(f).toString(), f))
+        try (Stream<Path> files = Files.walk(root)) {
+            files.filter(f -> !f.equals(root))
+                    .map(f -> new Entry(root.relativize(f).toString(), f))
                     .sorted(Comparator.comparing(Entry::name))
                     .forEach(entries::add);
         }
         return new FileTree(entries, time);
     }
 
-    /** Copies a file or a folder with all that is in it. */
+    /** Copies a file, or a directory recursively. */
     static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
@@ -64,10 +64,10 @@ record FileTree(List<Entry> entries, Instant time) {
         }
     }
 
-    /** Deletes a folder with all that is in it, if it is there. */
-    static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> files = Files.walk(folder)) {
+    /** Deletes a directory recursively, if it exists. */
+    static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(file);
                 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Manual pages in the language of man(7), one for each command, from what its help says. */
+/** Generates a man(7) page for each command from its help text. */
 final class ManPages {
     private static final Pattern LEADING = Pattern.compile("(?m)^([.'])");
     private static final int WIDTH = 1000;
@@ -24,19 +24,19 @@ final class ManPages {
 
     private ManPages() {}
 
-    static void write(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        write(Main.commandLine(), folder);
+    static void write(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        write(Main.commandLine(), directory);
     }
 
-    private static void write(CommandLine command, Path folder) throws IOException {
+    private static void write(CommandLine command, Path directory) throws IOException {
         CommandSpec spec = command.getCommandSpec();
         if (spec.usageMessage().hidden()) {
             return;
         }
-        Files.writeString(folder.resolve(name(spec) + ".1"), new ManPages().of(command));
-        for (CommandLine below : command.getSubcommands().values()) {
-            write(below, folder);
+        Files.writeString(directory.resolve(name(spec) + ".1"), new ManPages().of(command));
+        for (CommandLine subcommand : command.getSubcommands().values()) {
+            write(subcommand, directory);
         }
     }
 
@@ -65,13 +65,13 @@ final class ManPages {
         spec.options().stream().filter(o -> !o.hidden()).forEach(o -> item(label(o), o));
         if (!command.getSubcommands().isEmpty()) {
             section("COMMANDS");
-            command.getSubcommands().values().forEach(c -> below(c.getCommandSpec()));
+            command.getSubcommands().values().forEach(c -> subcommandItem(c.getCommandSpec()));
         }
         List<String> notes =
                 Arrays.stream(spec.usageMessage().footer()).filter(l -> !l.isBlank()).toList();
         if (!notes.isEmpty()) {
             section("NOTES");
-            // Lines as they are: some have columns.
+            // No filling: some lines have columns.
             page.append(".nf\n");
             notes.forEach(this::text);
             page.append(".fi\n");
@@ -84,7 +84,7 @@ final class ManPages {
         return page.toString();
     }
 
-    private void below(CommandSpec spec) {
+    private void subcommandItem(CommandSpec spec) {
         if (!spec.usageMessage().hidden()) {
             item(name(spec) + "(1)", List.of(spec.usageMessage().description()[0]));
         }
@@ -113,7 +113,7 @@ final class ManPages {
     }
 
     private static String escaped(String text) {
-        // Texts of picocli's own begin with its sign for a new line.
+        // picocli's own strings start with %n.
         String plain = text.replace("%n", "").replace("\\", "\\e").replace("-", "\\-");
         return LEADING.matcher(plain).replaceAll("\\\\&$1");
     }

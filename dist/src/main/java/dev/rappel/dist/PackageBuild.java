@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Builds the image that {@code ./rappel} runs, and packages of it. */
+/** Builds the image that {@code ./rappel} runs, and the packages that contain it. */
 public final class PackageBuild {
-    /** An image may still be in use by a command that began before it was replaced. */
+    /** A running command may still use an image that has been replaced. */
     private static final Duration KEEP_OLD_IMAGES = Duration.ofDays(1);
 
     private static final String IMAGE = "image";
@@ -21,8 +21,8 @@ public final class PackageBuild {
     private PackageBuild() {}
 
     /**
-     * @param args the project's folder, its version, the time that all files get, the time when the
-     *     build began, and whether to make packages
+     * @param args the project directory, the version, the timestamp for all files, the start time
+     *     of the build, and whether to build packages
      */
     public static void main(String[] args) throws Exception {
         Path project = Path.of(args[0]).toRealPath();
@@ -32,7 +32,8 @@ public final class PackageBuild {
         Path image = Files.createTempDirectory(target, IMAGE + "-");
         new ProductImage(project, image).build(version, time);
         makeCurrent(target, image);
-        // A source that was saved after the build began is not in it: ./rappel compares the times.
+        // ./rappel compares against this time, so that a source saved during the build causes a
+        // rebuild.
         Files.setLastModifiedTime(
                 Files.write(target.resolve("built"), new byte[0]),
                 FileTime.from(Instant.parse(args[3])));
@@ -41,7 +42,7 @@ public final class PackageBuild {
         }
     }
 
-    /** Each image has a folder of its own, so that no command sees a mixture of two builds. */
+    /** Switches the link atomically, so that no command sees a mixture of two builds. */
     private static void makeCurrent(Path target, Path image) throws IOException {
         Path link = target.resolve(IMAGE + ".new");
         Files.deleteIfExists(link);
@@ -61,21 +62,21 @@ public final class PackageBuild {
 
     private static void packages(Path project, Path image, String version, Instant time)
             throws IOException {
-        Path folder = project.resolve("dist/target/packages");
-        FileTree.delete(folder);
-        Files.createDirectories(folder);
+        Path directory = project.resolve("dist/target/packages");
+        FileTree.delete(directory);
+        Files.createDirectories(directory);
         FileTree files = FileTree.of(image, time);
         String machine = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
         String name = String.format(Locale.ROOT, "rappel-%s-linux-%s", version, machine);
-        List<Path> made =
+        List<Path> packages =
                 List.of(
-                        TarArchive.write(files, name, folder.resolve(name + ".tar.gz")),
-                        DebPackage.write(files, version, machine, folder),
-                        RpmPackage.write(files, version, machine, folder),
+                        TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
+                        DebPackage.write(files, version, machine, directory),
+                        RpmPackage.write(files, version, machine, directory),
                         Files.copy(
                                 project.resolve("cli/target/sbom.json"),
-                                folder.resolve(name + ".cdx.json")));
-        Checksums.write(made, folder.resolve("SHA256SUMS"));
-        made.forEach(f -> System.out.println("made " + f));
+                                directory.resolve(name + ".cdx.json")));
+        Checksums.write(packages, directory.resolve("SHA256SUMS"));
+        packages.forEach(f -> System.out.println("built " + f));
     }
 }

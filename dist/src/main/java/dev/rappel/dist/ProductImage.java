@@ -1,5 +1,7 @@
 package dev.rappel.dist;
 
+import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.process.LocalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +14,11 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * The installed files, laid out as below {@code /usr}: the command in {@code bin}, all that it
- * needs in {@code lib/rappel}, the manual and completions in {@code share}.
+ * The installed files, laid out as under {@code /usr}: the launcher in {@code bin}, the jar and
+ * runtime in {@code lib/rappel}, the manual and completions in {@code share}.
  */
 final class ProductImage {
-    /** {@code jdeps --print-module-deps} of the jar, and zip files as file systems. */
+    /** The output of {@code jdeps --print-module-deps} for the jar, plus the zip file system. */
     private static final String MODULES =
             "java.base,java.compiler,java.desktop,java.management,java.naming,java.net.http,"
                     + "java.security.jgss,java.sql,jdk.httpserver,jdk.jfr,jdk.management,jdk.net,"
@@ -24,25 +26,25 @@ final class ProductImage {
 
     private final Path project;
     private final Path target;
-    private final Path top;
+    private final Path root;
     private final Path home;
 
     /**
-     * @param top an empty folder that gets the files
+     * @param root an empty directory for the image
      */
-    ProductImage(Path project, Path top) {
+    ProductImage(Path project, Path root) {
         this.project = project;
         this.target = project.resolve("dist/target");
-        this.top = top;
-        this.home = top.resolve("lib/rappel");
+        this.root = root;
+        this.home = root.resolve("lib/rappel");
     }
 
     void build(String version, Instant time) throws IOException, InterruptedException {
-        Files.setPosixFilePermissions(top, PosixFilePermissions.fromString("rwxr-xr-x"));
-        FileTree.copy(project.resolve("dist/src/main/launcher/rappel"), top.resolve("bin/rappel"));
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+        FileTree.copy(project.resolve("dist/src/main/launcher/rappel"), root.resolve("bin/rappel"));
         FileTree.copy(project.resolve("playbooks"), home.resolve("playbooks"));
         FileTree.copy(project.resolve("inventories"), home.resolve("inventories"));
-        ProductJar.write(home, jars(version), version, time);
+        ProductJar.write(home, jars(version), version + commit(), time);
         run(
                 "jlink",
                 "--add-modules",
@@ -52,23 +54,26 @@ final class ProductImage {
                 "--no-man-pages",
                 "--output",
                 home.resolve("runtime").toString());
-        Documentation.write(project, top.resolve("share"));
-        // The cache holds the jar's time, so it comes after all else.
+        Documentation.write(project, root.resolve("share"));
+        // The AOT cache records the jar's timestamp, so it is created last.
         setTimes(time);
-        StartupTraining.run(project.resolve("dist/src/main/training"), top);
+        StartupTraining.run(project.resolve("dist/src/main/training"), root);
         Files.setLastModifiedTime(home.resolve("rappel.aot"), FileTime.from(time));
     }
 
-    /** Our jars and libraries; picocli's own classes are too old for the cache of classes. */
+    /**
+     * Our jars and the libraries. picocli is recompiled, because the AOT cache skips its old class
+     * files.
+     */
     private List<Path> jars(String version) throws IOException {
         Path classes = target.resolve("picocli-classes");
         FileTree.delete(classes);
-        List<String> words =
+        List<String> arguments =
                 new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", classes.toString()));
         try (Stream<Path> sources = Files.list(target.resolve("picocli/picocli"))) {
-            sources.map(Path::toString).sorted().forEach(words::add);
+            sources.map(Path::toString).sorted().forEach(arguments::add);
         }
-        run("javac", words.toArray(String[]::new));
+        run("javac", arguments.toArray(String[]::new));
         Path cli = project.resolve("cli/target");
         List<Path> jars =
                 new ArrayList<>(List.of(classes, cli.resolve("rappel-cli-" + version + ".jar")));
@@ -79,8 +84,21 @@ final class ProductImage {
         return jars;
     }
 
+    /** The suffix of the version that names the commit; empty outside a Git checkout. */
+    private String commit() throws InterruptedException {
+        try {
+            LocalCommand.Result described =
+                    LocalCommand.of("git", "describe", "--always", "--dirty", "--exclude=*")
+                            .in(project)
+                            .run();
+            return described.ok() ? " (commit " + described.out().strip() + ")" : "";
+        } catch (Failure gitIsMissing) {
+            return "";
+        }
+    }
+
     private void setTimes(Instant time) throws IOException {
-        for (FileTree.Entry entry : FileTree.of(top, time).entries()) {
+        for (FileTree.Entry entry : FileTree.of(root, time).entries()) {
             Files.setLastModifiedTime(entry.file(), FileTime.from(time));
         }
     }
@@ -89,7 +107,7 @@ final class ProductImage {
         int code =
                 ToolProvider.findFirst(tool)
                         .orElseThrow(() -> new IllegalStateException("this JDK has no " + tool))
-                        .run(System.out, System.err, words);
+                        .run(System.out, System.err, arguments);
         if (code != 0) {
             throw new IllegalStateException(tool + " failed with " + code);
         }

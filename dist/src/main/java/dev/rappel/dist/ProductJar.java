@@ -25,16 +25,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * All classes in one jar. Several libraries look for services or for absent classes when they
- * begin, and the virtual machine opens every jar for that: with seventy of them a third of what a
- * short command takes.
+ * Merges all classes into one jar. Several libraries look up services or missing classes at
+ * startup, and the JVM opens every jar for that, which with seventy jars takes a third of a short
+ * command's time.
  *
- * <p>Of a class with variants for several versions of Java, the one for this Java is taken; of a
- * name that several libraries have, the first, as on a class path. Signatures are left out, as they
- * are of the jars. So is the list of cryptography, by which Java would make Bouncy Castle's
- * thousands of algorithms whenever it looks for one: the engine asks for the few that it needs.
- * Native code for this machine lies beside the jar, since its library would unpack it for each
- * command.
+ * <p>From a multi-release jar the classes for this Java version are taken; of duplicate names the
+ * first wins, as on a class path. Jar signatures are dropped. So is the security provider list,
+ * which would make Java instantiate all of Bouncy Castle's algorithms on any lookup. Native
+ * libraries are stored beside the jar, so that they are not unpacked for each command, and so are
+ * the licences and notices of each library.
  */
 final class ProductJar {
     private static final String SERVICES = "META-INF/services/";
@@ -45,28 +44,30 @@ final class ProductJar {
                                     ? "aarch_64"
                                     : "x86_64")
                             + "\\.so)");
-    private static final Pattern LEFT_OUT =
+    private static final Pattern EXCLUDED =
             Pattern.compile(
                     "META-INF/(MANIFEST\\.MF|native/.*|maven/.*|[^/]*\\.(SF|RSA|DSA|EC)|services/java\\.security\\.Provider)"
                             + "|(.*/)?module-info\\.class");
 
+    private static final Pattern LEGAL =
+            Pattern.compile("(?:META-INF/)?([^/]*(?:NOTICE|LICENSE)[^/]*)");
     private final Path home;
     private final JarOutputStream out;
     private final LocalDateTime time;
-    private final Set<String> taken = new HashSet<>();
+    private final Set<String> written = new HashSet<>();
     private final Map<String, Set<String>> services = new TreeMap<>();
 
     private ProductJar(Path home, JarOutputStream out, Instant time) {
         this.home = home;
         this.out = out;
-        // In a zone of its own: a jar has local times.
+        // Jar entries hold local times, so the zone is fixed.
         this.time = LocalDateTime.ofInstant(time, ZoneOffset.UTC);
     }
 
     /**
-     * Writes {@code rappel.jar} and the folder {@code native}.
+     * Writes {@code rappel.jar} and the directories {@code native} and {@code legal}.
      *
-     * @param sources jars and folders with classes
+     * @param sources jars and class directories
      */
     static void write(Path home, List<Path> sources, String version, Instant time)
             throws IOException {
@@ -79,7 +80,7 @@ final class ProductJar {
             jar.put(JarFile.MANIFEST_NAME, manifest(version));
             for (Path source : sources) {
                 if (Files.isDirectory(source)) {
-                    jar.addFolder(source, time);
+                    jar.addDirectory(source, time);
                 } else {
                     jar.addJar(source);
                 }
@@ -101,9 +102,9 @@ final class ProductJar {
         return bytes.toByteArray();
     }
 
-    private void addFolder(Path folder, Instant sameTime) throws IOException {
-        for (FileTree.Entry entry : FileTree.of(folder, sameTime).entries()) {
-            if (!entry.isFolder() && taken.add(entry.name())) {
+    private void addDirectory(Path directory, Instant sameTime) throws IOException {
+        for (FileTree.Entry entry : FileTree.of(directory, sameTime).entries()) {
+            if (!entry.isDirectory() && written.add(entry.name())) {
                 put(entry.name(), Files.readAllBytes(entry.file()));
             }
         }
@@ -113,21 +114,29 @@ final class ProductJar {
         try (JarFile jar =
                 new JarFile(file.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
             for (JarEntry entry : jar.versionedStream().filter(e -> !e.isDirectory()).toList()) {
-                add(entry.getName(), content(jar, entry));
+                Matcher legal = LEGAL.matcher(entry.getName());
+                if (legal.matches()) {
+                    String library = file.getFileName().toString().replaceFirst("\\.jar$", "");
+                    Path directory =
+                            Files.createDirectories(home.resolve("legal").resolve(library));
+                    Files.write(directory.resolve(legal.group(1)), content(jar, entry));
+                } else {
+                    add(entry.getName(), content(jar, entry));
+                }
             }
         }
     }
 
     private void add(String name, byte[] content) throws IOException {
-        Matcher code = NATIVE.matcher(name);
-        if (code.matches()) {
-            Files.write(home.resolve("native").resolve(code.group(1)), content);
-        } else if (LEFT_OUT.matcher(name).matches()) {
+        Matcher nativeLibrary = NATIVE.matcher(name);
+        if (nativeLibrary.matches()) {
+            Files.write(home.resolve("native").resolve(nativeLibrary.group(1)), content);
+        } else if (EXCLUDED.matcher(name).matches()) {
             return;
         } else if (name.startsWith(SERVICES)) {
             services.computeIfAbsent(name, _ -> new LinkedHashSet<>())
                     .addAll(new String(content, StandardCharsets.UTF_8).lines().toList());
-        } else if (taken.add(name)) {
+        } else if (written.add(name)) {
             put(name, content);
         }
     }

@@ -9,14 +9,14 @@ import org.eclipse.packager.rpm.RpmVersion;
 import org.eclipse.packager.rpm.build.BuilderContext;
 import org.eclipse.packager.rpm.build.RpmBuilder;
 
-/** A package for Red Hat's systems and SUSE's. */
+/** A package for Red Hat and SUSE systems. */
 final class RpmPackage {
     private RpmPackage() {}
 
-    static Path write(FileTree image, String version, String machine, Path folder)
+    static Path write(FileTree image, String version, String machine, Path directory)
             throws IOException {
-        RpmVersion rpm = new RpmVersion(version.replace("-SNAPSHOT", "~snapshot"), "1");
-        Path file = folder.resolve(String.format(Locale.ROOT, "rappel-%s.%s.rpm", rpm, machine));
+        RpmVersion rpm = new RpmVersion(version, "1");
+        Path file = directory.resolve(String.format(Locale.ROOT, "rappel-%s.%s.rpm", rpm, machine));
         try (RpmBuilder builder =
                 new RpmBuilder(
                         "rappel",
@@ -25,23 +25,23 @@ final class RpmPackage {
                         file,
                         StandardOpenOption.CREATE_NEW,
                         StandardOpenOption.WRITE)) {
-            RpmBuilder.PackageInformation about = builder.getInformation();
-            about.setSummary(PackageDescription.SUMMARY);
-            about.setDescription(PackageDescription.DESCRIPTION);
-            about.setPackager(PackageDescription.MAINTAINER);
-            about.setVendor("Rappel");
-            about.setBuildHost("localhost");
-            about.setLicense("see /usr/lib/rappel/runtime/legal");
+            RpmBuilder.PackageInformation information = builder.getInformation();
+            information.setSummary(PackageDescription.SUMMARY);
+            information.setDescription(PackageDescription.DESCRIPTION);
+            information.setPackager(PackageDescription.MAINTAINER);
+            information.setVendor("Rappel");
+            information.setBuildHost("localhost");
+            information.setLicense("see /usr/lib/rappel/legal and /usr/lib/rappel/runtime/legal");
             builder.setHeaderCustomizer(header ->
                     header.putInt(
                             RpmTag.BUILDTIME, Math.toIntExact(image.time().getEpochSecond())));
             BuilderContext files = builder.newContext();
             for (FileTree.Entry entry : image.entries()) {
                 String path = "/usr/" + entry.name();
-                if (!entry.isFolder()) {
+                if (!entry.isDirectory()) {
                     files.addFile(path, entry.file(), info -> describe(info, entry, image));
                 } else if (path.matches("/usr/(lib|share)/rappel(/.*)?")) {
-                    // Others belong to the system's own packages.
+                    // The other directories belong to system packages.
                     files.addDirectory(path, info -> describe(info, entry, image));
                 }
             }

@@ -23,16 +23,16 @@ import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.shell.ProcessShellFactory;
 
 /**
- * One run of the finished image, over SSH to this machine, by which the virtual machine makes its
- * cache of loaded classes. A run that changes nothing takes a third less processor time with it
- * than with a cache made by commands that need no host.
+ * Runs the finished image once over SSH against this machine, so that the JVM writes its AOT cache.
+ * With that cache, a run without changes takes a third less CPU time than with one trained on
+ * commands that need no host.
  */
 final class StartupTraining {
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private StartupTraining() {}
 
-    /** Makes {@code rappel.aot}; a run that fails means that the image does not work. */
+    /** Creates {@code rappel.aot}. If the run fails, the image is broken. */
     static void run(Path playbook, Path image) throws IOException, InterruptedException {
         Path stage = Files.createTempDirectory("rappel-training");
         try {
@@ -94,9 +94,9 @@ final class StartupTraining {
             throws IOException, InterruptedException {
         Path log = image.resolveSibling("training.log");
         Path launcher = image.resolve("bin/rappel");
-        // For this run, the launcher makes the cache that it uses in all others.
+        // For this run only, the launcher writes the cache instead of reading it.
         String text = Files.readString(launcher);
-        // Profiles of this one run would only slow other commands down.
+        // Method profiles from this one run would slow other commands down.
         Files.writeString(
                 launcher,
                 text.replace("-XX:AOTCache=", "-XX:-AOTRecordTraining -XX:AOTCacheOutput="));
@@ -116,25 +116,25 @@ final class StartupTraining {
                         Map.of(
                                 "RAPPEL_STATE", stage.resolve("state").toString(),
                                 "RAPPEL_CACHE", stage.resolve("cache").toString()));
-        Instant end = Instant.now().plus(LONGEST);
-        int code = run(builder, end);
-        // Another run, such as that of another build, may have this machine.
-        while (code == ExitCode.LOCKED.number() && Instant.now().isBefore(end)) {
+        Instant deadline = Instant.now().plus(TIMEOUT);
+        int code = run(builder, deadline);
+        // Another run, for example of a concurrent build, may hold this machine's lock.
+        while (code == ExitCode.LOCKED.number() && Instant.now().isBefore(deadline)) {
             TimeUnit.SECONDS.sleep(1);
-            code = run(builder, end);
+            code = run(builder, deadline);
         }
         Files.writeString(launcher, text);
-        List<String> said = Files.readAllLines(log);
+        List<String> output = Files.readAllLines(log);
         if (code != 0 || !Files.exists(image.resolve("lib/rappel/rappel.aot"))) {
             throw new IllegalStateException(
-                    "the built image does not work:\n" + String.join("\n", said));
+                    "the built image does not work:\n" + String.join("\n", output));
         }
     }
 
-    private static int run(ProcessBuilder builder, Instant end)
+    private static int run(ProcessBuilder builder, Instant deadline)
             throws IOException, InterruptedException {
         Process process = builder.start();
-        if (!process.waitFor(Duration.between(Instant.now(), end))) {
+        if (!process.waitFor(Duration.between(Instant.now(), deadline))) {
             process.destroyForcibly();
         }
         return process.waitFor();

@@ -10,32 +10,32 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Compressed tar archives; everything in them belongs to root. */
+/** Writes gzipped tar archives in which root owns every entry. */
 final class TarArchive {
     private static final int BUFFER = 1 << 16;
 
     private TarArchive() {}
 
-    /** Writes all files, below a folder of that name. */
-    static Path write(FileTree files, String folder, Path file) throws IOException {
-        // Java's own gzip header holds no time.
+    /** Writes all files under the given top-level directory. */
+    static Path write(FileTree files, String directory, Path file) throws IOException {
+        // Java's gzip header has no timestamp, so the archive is reproducible.
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER);
                 TarArchiveOutputStream tar =
                         new TarArchiveOutputStream(new GZIPOutputStream(out, BUFFER), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
             StringBuilder parent = new StringBuilder();
-            for (String part : folder.split("/", -1)) {
+            for (String part : directory.split("/", -1)) {
                 parent.append(part).append('/');
                 put(tar, new TarArchiveEntry(parent.toString()), files, 0755);
                 tar.closeArchiveEntry();
             }
             for (FileTree.Entry entry : files.entries()) {
-                TarArchiveEntry made =
+                TarArchiveEntry tarEntry =
                         new TarArchiveEntry(
-                                folder + "/" + entry.name() + (entry.isFolder() ? "/" : ""));
-                made.setSize(entry.isFolder() ? 0 : Files.size(entry.file()));
-                put(tar, made, files, entry.mode());
-                if (!entry.isFolder()) {
+                                directory + "/" + entry.name() + (entry.isDirectory() ? "/" : ""));
+                tarEntry.setSize(entry.isDirectory() ? 0 : Files.size(entry.file()));
+                put(tar, tarEntry, files, entry.mode());
+                if (!entry.isDirectory()) {
                     Files.copy(entry.file(), tar);
                 }
                 tar.closeArchiveEntry();

@@ -1,6 +1,6 @@
 /**
- * Makes what users install: rappel with its own Java runtime, as an archive and as packages for
- * Debian's and Red Hat's systems. Runs when the project is packaged; nothing of it is shipped.
+ * Builds what users install: Rappel with its own Java runtime, as a tar archive, a deb and an rpm.
+ * This code runs during packaging and is not shipped.
  */
 @NullMarked
 package dev.rappel.dist;

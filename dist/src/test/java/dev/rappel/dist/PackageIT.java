@@ -3,14 +3,17 @@ package dev.rappel.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.apache.commons.compress.archivers.cpio.CpioArchiveEntry;
 import org.apache.commons.compress.archivers.cpio.CpioArchiveInputStream;
 import org.eclipse.packager.rpm.parse.RpmInputStream;
@@ -24,15 +27,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class PackageIT {
     private static final Path PACKAGES = Path.of("target/packages");
     private static final String LAB = "it-package";
-    private static final long MOST = 100_000_000;
+    private static final long MAX_SIZE = 100_000_000;
 
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
     private static Path rappel = Path.of("");
 
     @BeforeAll
     static void unpack() throws Exception {
-        LocalCommand.of("tar", "-xf", made(".tar.gz").toString(), "-C", folder.toString()).expect();
-        try (Stream<Path> top = Files.list(folder)) {
+        LocalCommand.of("tar", "-xf", made(".tar.gz").toString(), "-C", directory.toString())
+                .expect();
+        try (Stream<Path> top = Files.list(directory)) {
             rappel = top.findFirst().orElseThrow().resolve("bin/rappel");
         }
     }
@@ -45,7 +49,7 @@ final class PackageIT {
 
     private static LocalCommand command(String... words) {
         return LocalCommand.of(
-                        Stream.concat(Stream.of(rappel.toString()), Stream.of(words)).toList())
+                        Stream.concat(Stream.of(rappel.toString()), Stream.of(arguments)).toList())
                 .within(Duration.ofMinutes(10));
     }
 
@@ -53,7 +57,7 @@ final class PackageIT {
     void each_is_small_enough_and_fits_its_checksum() throws Exception {
         LocalCommand.of("sha256sum", "--check", "SHA256SUMS").in(PACKAGES).expect();
         for (String end : List.of(".tar.gz", ".deb", ".rpm")) {
-            assertThat(Files.size(made(end))).as(end).isLessThan(MOST);
+            assertThat(Files.size(made(end))).as(end).isLessThan(MAX_SIZE);
         }
     }
 
@@ -62,15 +66,18 @@ final class PackageIT {
         LocalCommand.Result version =
                 // Without a cache that fits, the virtual machine would not start in this mode.
                 command("--version").with("RAPPEL_JAVA_OPTS", "-XX:AOTMode=on").expect();
-        assertThat(version.out()).startsWith("rappel ").doesNotContain("checkout");
+        assertThat(version.out()).startsWith("rappel ").doesNotContain("checkout", "SNAPSHOT");
+        LocalCommand.Result commit =
+                LocalCommand.of("sh", "-c", "git rev-parse --short HEAD").run();
+        assertThat(version.out()).contains(commit.out().strip());
         assertThat(command("playbooks").expect().out()).contains("etcd-health");
-        assertThat(command("check", "etcd-health", "-i", "h1,").in(folder).run().err())
+        assertThat(command("check", "etcd-health", "-i", "h1,").in(directory).run().err())
                 .doesNotContain("does not exist");
     }
 
     @Test
     void the_rpm_holds_the_same_files_and_runs_with_bash_as_sh() throws Exception {
-        Path root = Files.createDirectory(folder.resolve("rpm"));
+        Path root = Files.createDirectory(directory.resolve("rpm"));
         Set<String> names = new TreeSet<>();
         try (RpmInputStream rpm = new RpmInputStream(Files.newInputStream(made(".rpm")))) {
             rpm.getPayloadHeader();
@@ -101,8 +108,29 @@ final class PackageIT {
     }
 
     @Test
+    void the_notice_of_every_library_is_shipped() throws Exception {
+        List<String> expected = new ArrayList<>();
+        for (String library :
+                Files.readString(Path.of("../cli/target/libraries.classpath"))
+                        .strip()
+                        .split(":", -1)) {
+            try (ZipFile jar = new ZipFile(library)) {
+                String name = Path.of(library).getFileName().toString().replace(".jar", "");
+                jar.stream()
+                        .map(entry -> Path.of(entry.getName()).getFileName().toString())
+                        .filter(file -> file.startsWith("NOTICE"))
+                        .forEach(file -> expected.add(name + "/" + file));
+            }
+        }
+        Path legal = rappel.resolve("../../lib/rappel/legal").normalize();
+        assertThat(expected)
+                .hasSizeGreaterThan(1)
+                .allSatisfy(file -> assertThat(legal.resolve(file)).isNotEmptyFile());
+    }
+
+    @Test
     void the_script_installs_it_with_the_manual_and_removes_all_of_it() throws Exception {
-        Path prefix = folder.resolve("prefix");
+        Path prefix = directory.resolve("prefix");
         LocalCommand.of("../install.sh", "--prefix", prefix.toString())
                 .within(Duration.ofMinutes(10))
                 .expect();
@@ -117,6 +145,7 @@ final class PackageIT {
 
     /** The lab, too, is that of the package. */
     @Test
+    @LabTest
     void the_deb_installs_on_a_fresh_host_without_java_and_leaves_nothing() throws Exception {
         command("lab", "down", "--name", LAB).run();
         command("lab", "up", "--name", LAB, "--hosts-only", "1").expect();

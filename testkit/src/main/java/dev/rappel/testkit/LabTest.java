@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Marks a test class that boots a lab, and is skipped on a machine that cannot. */
-@Target(ElementType.TYPE)
+/** Marks a test that boots a lab, and is skipped on a machine that cannot. */
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(LabCondition.class)
 public @interface LabTest {}

@@ -3,17 +3,18 @@ package dev.rappel.lab.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.ByteSequence;
-import io.etcd.jetcd.Client;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.options.DeleteOption;
-import java.nio.charset.StandardCharsets;
+import io.etcd.jetcd.api.PutRequest;
+import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,8 +63,7 @@ final class LoadClientIT {
     @Test
     void a_deleted_key_and_an_old_value_are_found() throws Exception {
         try (LocalEtcd etcd = cluster("3.7.1", 1);
-                LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()).threads(2, 1));
-                Client other = Client.builder().endpoints(etcd.endpoints()).build()) {
+                LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()).threads(2, 1))) {
             until(load, now -> now.writes() > 1000);
             // Only keys that have left the writers' windows are never written again.
             List<KeyValue> settled = keys(etcd, "rappel-load/").stream().limit(50).toList();
@@ -75,9 +75,22 @@ final class LoadClientIT {
                             .filter(key -> !key.equals(deleted))
                             .findFirst()
                             .orElseThrow();
-            other.getKVClient().delete(bytes(deleted)).get(10, TimeUnit.SECONDS);
-            ByteSequence old = ByteSequence.from(new WrittenValueFormat(256).of(reverted, 1));
-            other.getKVClient().put(bytes(reverted), old).get(10, TimeUnit.SECONDS);
+            ByteString old = ByteString.copyFrom(new WrittenValueFormat(256).of(reverted, 1));
+            tamper(
+                    etcd,
+                    kv ->
+                            kv.deleteRange(
+                                    DeleteRangeRequest.newBuilder()
+                                            .setKey(bytes(deleted))
+                                            .build()));
+            tamper(
+                    etcd,
+                    kv ->
+                            kv.put(
+                                    PutRequest.newBuilder()
+                                            .setKey(bytes(reverted))
+                                            .setValue(old)
+                                            .build()));
             LoadReport report = load.stop();
 
             assertThat(report.ok()).isFalse();
@@ -146,12 +159,18 @@ final class LoadClientIT {
     @Test
     void a_read_during_the_run_that_misses_an_acknowledged_write_fails_the_run() throws Exception {
         try (LocalEtcd etcd = cluster("3.7.1", 1);
-                LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()));
-                Client other = Client.builder().endpoints(etcd.endpoints()).build()) {
+                LoadClient load = LoadClient.start(LoadSpec.of(etcd.endpoints()))) {
             until(load, now -> now.writes() > 500);
             assertThat(load.snapshot().wrongReads()).isZero();
-            DeleteOption all = DeleteOption.builder().isPrefix(true).build();
-            other.getKVClient().delete(bytes("rappel-load/"), all).get(10, TimeUnit.SECONDS);
+            ByteString prefix = bytes("rappel-load/");
+            tamper(
+                    etcd,
+                    kv ->
+                            kv.deleteRange(
+                                    DeleteRangeRequest.newBuilder()
+                                            .setKey(prefix)
+                                            .setRangeEnd(KeyRangeEnd.endOf(prefix))
+                                            .build()));
             until(load, now -> now.wrongReads() > 0);
             LoadReport report = load.stop();
 
@@ -247,8 +266,22 @@ final class LoadClientIT {
         }
     }
 
-    private static ByteSequence bytes(String text) {
-        return ByteSequence.from(text, StandardCharsets.UTF_8);
+    private static ByteString bytes(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+
+    /** Changes the data behind the load client's back. */
+    private static void tamper(LocalEtcd etcd, Consumer<KVGrpc.KVBlockingStub> change) {
+        ManagedChannel channel =
+                EndpointChannel.channel(
+                                EndpointChannel.address(etcd.endpoints().getFirst()),
+                                Optional.empty())
+                        .build();
+        try {
+            change.accept(KVGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS));
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private static void until(LoadClient load, Predicate<LoadSnapshot> reached)
