@@ -26,13 +26,14 @@ record SweepPoint(String event, String act, int host) {
 
         SweepPoint pointOf(JsonNode event) {
             String act =
-                    "%d.%d.%d %s%s: %s"
+                    "%d.%d.%d %s%s [%s]: %s"
                             .formatted(
                                     event.path("play").asInt(),
                                     event.path("task").asInt(),
                                     event.path("turn").asInt(),
                                     event.path("title").asText(),
                                     event.path("remedy").asBoolean() ? " (remedy)" : "",
+                                    event.at("/act/kind").asText(),
                                     VARYING.matcher(
                                                     event.at("/act/subject").asText()
                                                             + " "

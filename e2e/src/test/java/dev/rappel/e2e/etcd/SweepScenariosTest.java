@@ -33,8 +33,8 @@ final class SweepScenariosTest {
         assertThat(SweepPoint.of(new ObjectMapper().readTree(events).valueStream().toList()))
                 .map(SweepPoint::toString)
                 .containsExactly(
-                        "act_started 0.2.0 Snapshot: , host 1",
-                        "act_ended 1.0.0 Restart: , host 1",
-                        "act_ended 1.0.0 Restart: , host 3");
+                        "act_started 0.2.0 Snapshot []: , host 1",
+                        "act_ended 1.0.0 Restart []: , host 1",
+                        "act_ended 1.0.0 Restart []: , host 3");
     }
 }
