@@ -13,15 +13,14 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * An inventory as {@code ansible-inventory} shows it, letter for letter. Secrets are masked, which
- * is the one difference.
+ * Formats an inventory exactly as {@code ansible-inventory} does, except that secrets are masked.
  */
 public final class AnsibleInventoryView {
     /**
-     * The graph repeats a group under each of its parents; groups that share children level by
-     * level would make it endless.
+     * The graph repeats a group under each of its parents, so shared children can make it grow
+     * exponentially.
      */
-    private static final int MOST_LINES = 1_000_000;
+    private static final int MAX_LINES = 1_000_000;
 
     private final Inventory inventory;
 
@@ -61,9 +60,9 @@ public final class AnsibleInventoryView {
             all.put(group.name(), new Value.Fields(fields));
         }
         for (String child : group.children()) {
-            Optional<HostGroup> below = inventory.group(child);
-            if (below.isPresent() && seen.add(child)) {
-                group(below.get(), shown, seen, all);
+            Optional<HostGroup> childGroup = inventory.group(child);
+            if (childGroup.isPresent() && seen.add(child)) {
+                group(childGroup.get(), shown, seen, all);
             }
         }
     }
@@ -92,9 +91,9 @@ public final class AnsibleInventoryView {
     }
 
     /**
-     * {@code --graph}: a group with its groups and hosts below it.
+     * {@code --graph}: the tree of groups and hosts under a group.
      *
-     * @param vars whether variables are shown too
+     * @param vars whether to include variables
      */
     public List<String> graph(HostGroup from, boolean vars) {
         List<String> lines = new ArrayList<>();
@@ -103,12 +102,14 @@ public final class AnsibleInventoryView {
     }
 
     private void graph(HostGroup group, int depth, boolean vars, List<String> lines) {
-        if (lines.size() >= MOST_LINES) {
+        if (lines.size() >= MAX_LINES) {
             return;
         }
         lines.add(line("@" + group.name() + ":", depth));
         for (String child : group.children()) {
-            inventory.group(child).ifPresent(below -> graph(below, depth + 1, vars, lines));
+            inventory
+                    .group(child)
+                    .ifPresent(childGroup -> graph(childGroup, depth + 1, vars, lines));
         }
         if (!group.name().equals(HostGroup.ALL)) {
             for (String name : group.hosts()) {

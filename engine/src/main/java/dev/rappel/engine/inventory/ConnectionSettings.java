@@ -10,20 +10,20 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * A host's address, login and privileges, from the variables that Ansible's {@code ssh} connection
- * and {@code sudo} read. What is empty here is left to the user's own OpenSSH configuration.
+ * A host's address, credentials and privilege escalation settings, from the variables of Ansible's
+ * {@code ssh} and {@code sudo} plugins. Unset values fall back to the user's OpenSSH configuration.
  *
- * @param address where to connect: {@code ansible_host}, else the host's name
+ * @param address {@code ansible_host}, or the host name if unset
  * @param port {@code ansible_port}, from 1 to 65535
  * @param user {@code ansible_user}
- * @param keyFile {@code ansible_ssh_private_key_file}, as it is written: {@code ~} is not resolved
- * @param password {@code ansible_password}, masked wherever it is printed
- * @param become whether tasks run as another user unless they say otherwise
- * @param becomeUser that user; {@code root} if not set
- * @param becomePassword {@code ansible_become_password}, masked wherever it is printed
- * @param arguments words for ssh from {@code ansible_ssh_args}, {@code ansible_host_key_checking},
- *     {@code ansible_ssh_common_args} and {@code ansible_ssh_extra_args}, in this order
- * @param timeout how long to wait for a connection
+ * @param keyFile {@code ansible_ssh_private_key_file} as written; {@code ~} is not expanded
+ * @param password {@code ansible_password}, masked in all output
+ * @param become whether tasks run as another user by default
+ * @param becomeUser that user; {@code root} if unset
+ * @param becomePassword {@code ansible_become_password}, masked in all output
+ * @param arguments ssh arguments from {@code ansible_ssh_args}, {@code ansible_host_key_checking},
+ *     {@code ansible_ssh_common_args} and {@code ansible_ssh_extra_args}, in that order
+ * @param timeout the connection timeout
  */
 public record ConnectionSettings(
         String address,
@@ -36,7 +36,7 @@ public record ConnectionSettings(
         Optional<Value.Secret> becomePassword,
         List<String> arguments,
         Optional<Duration> timeout) {
-    /** All variables that say how a host is reached. */
+    /** The names of all connection variables. */
     public static final Set<String> VARIABLES =
             Set.of(
                     "ansible_become",
@@ -71,9 +71,9 @@ public record ConnectionSettings(
     }
 
     /**
-     * The connection of a host. Every variable that cannot be what it must be is reported.
+     * Reads a host's connection settings and reports every invalid variable.
      *
-     * @param render what makes a value of a template; a template that is left after it is an error
+     * @param render renders a templated value; a template left unresolved is an error
      */
     public static ConnectionSettings of(
             Host host,
@@ -83,7 +83,7 @@ public record ConnectionSettings(
         return new ConnectionSettingsReader(host, vars, render, problems).read();
     }
 
-    /** The connection of a host whose variables hold no templates. */
+    /** Reads the connection settings of a host whose variables contain no templates. */
     public static ConnectionSettings of(
             Host host, VariableLayers vars, DiagnosticCollector problems) {
         return of(host, vars, UnaryOperator.identity(), problems);

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * Checks the connection variables of many hosts without connecting to any. A variable that a
- * thousand hosts have from their group is reported once.
+ * Validates the connection variables of many hosts without connecting. An invalid variable that
+ * many hosts inherit from a group is reported once.
  *
- * <p>A value with a template in it is left out: what it holds is known only when a play runs.
+ * <p>Templated values are skipped, since they are only resolved when a play runs.
  */
 public final class ConnectionSettingsCheck {
-    /** One mistake, however many hosts have it. */
+    /** Identifies a problem independently of the hosts it affects. */
     private record Mistake(DiagnosticCode code, Optional<SourceSpan> span) {}
 
     private final IgnoredAnsibleConfig config;
@@ -31,35 +31,35 @@ public final class ConnectionSettingsCheck {
     }
 
     /**
-     * @param folder where Ansible would look for its configuration
+     * @param directory the directory in which Ansible would look for {@code ansible.cfg}
      */
-    ConnectionSettingsCheck(Path folder) {
-        this.config = IgnoredAnsibleConfig.in(folder);
+    ConnectionSettingsCheck(Path directory) {
+        this.config = IgnoredAnsibleConfig.in(directory);
     }
 
-    /** Checks a host that a play works on: it must be reachable in a way that we have. */
+    /** Checks a host that a play targets, which must use a supported connection type. */
     public void used(Host host, VariableLayers vars) {
         DiagnosticCollector found = read(host, vars);
         config.check(vars, found);
         found.sorted().forEach(d -> add(host, d));
     }
 
-    /** Checks a host that no play works on, so far: how it is reached does not matter yet. */
+    /** Checks a host that no play targets. Unsupported connection types are allowed. */
     public void unused(Host host, VariableLayers vars) {
         read(host, vars).sorted().stream()
                 .filter(d -> d.code() != InventoryErrorCode.CONNECTION_REFUSED)
                 .forEach(d -> add(host, d));
     }
 
-    /** Hands over what was found. */
+    /** Adds the collected diagnostics to {@code problems}. */
     public void report(DiagnosticCollector problems) {
-        first.forEach((mistake, diagnostic) -> {
-            int more = hosts.getOrDefault(mistake, new LinkedHashSet<>()).size() - 1;
+        first.forEach((problem, diagnostic) -> {
+            int more = hosts.getOrDefault(problem, new LinkedHashSet<>()).size() - 1;
             problems.add(
                     more < 1
                             ? diagnostic
                             : diagnostic.note(
-                                    "the same holds for "
+                                    "also affects "
                                             + more
                                             + (more == 1 ? " more host" : " more hosts")));
         });
@@ -79,8 +79,8 @@ public final class ConnectionSettingsCheck {
     }
 
     private void add(Host host, Diagnostic diagnostic) {
-        Mistake mistake = new Mistake(diagnostic.code(), diagnostic.span());
-        first.putIfAbsent(mistake, diagnostic);
-        hosts.computeIfAbsent(mistake, m -> new LinkedHashSet<>()).add(host.name());
+        Mistake problem = new Mistake(diagnostic.code(), diagnostic.span());
+        first.putIfAbsent(problem, diagnostic);
+        hosts.computeIfAbsent(problem, m -> new LinkedHashSet<>()).add(host.name());
     }
 }

@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads connection variables. Where a setting has several names, the last of them that is set wins,
- * as in the option tables of Ansible's plugins.
+ * Reads connection variables. If a setting has several aliases, the last one that is set wins, as
+ * in Ansible's plugins.
  */
 final class ConnectionSettingsReader {
     private static final Set<String> SSH =
             Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "ansible.builtin.ssh");
     private static final Set<String> SUDO = Set.of("sudo", "ansible.builtin.sudo");
 
-    /** A value that is set, by the name under which it was found. */
+    /** A value and the alias under which it was set. */
     private record Found(String name, Value value, VariableLayers.Definition definition) {}
 
     private final Host host;
@@ -42,8 +42,8 @@ final class ConnectionSettingsReader {
     }
 
     ConnectionSettings read() {
-        only("ansible_connection", SSH, "hosts are reached by SSH only");
-        only("ansible_become_method", SUDO, "sudo is the only way to become another user");
+        requireOneOf("ansible_connection", SSH, "only SSH connections are supported");
+        requireOneOf("ansible_become_method", SUDO, "sudo is the only supported become method");
         return new ConnectionSettings(
                 text("ansible_host", "ansible_ssh_host")
                         .map(HostNameAndPort::withoutBrackets)
@@ -52,7 +52,7 @@ final class ConnectionSettingsReader {
                 unlessEmpty("ansible_user", "ansible_ssh_user"),
                 unlessEmpty("ansible_private_key_file", "ansible_ssh_private_key_file"),
                 secret("ansible_password", "ansible_ssh_pass", "ansible_ssh_password"),
-                truth("ansible_become").orElse(false),
+                bool("ansible_become").orElse(false),
                 unlessEmpty("ansible_become_user", "ansible_sudo_user").orElse("root"),
                 secret("ansible_become_password", "ansible_become_pass", "ansible_sudo_pass"),
                 arguments(),
@@ -91,27 +91,30 @@ final class ConnectionSettingsReader {
                                         + host.name()
                                         + (encrypted
                                                 ? "` is encrypted with ansible-vault"
-                                                : "` holds a template that is not resolved here"),
+                                                : "` contains a template that cannot be resolved here"),
                                 found.definition().variable().span()));
         problems.add(
                 SecretConnectionVariables.contains(found.name())
-                        ? unusable.asWarning().help(askedFor(found.name()))
-                        : unusable.help("write the value itself"));
+                        ? unusable.asWarning().help(passwordHelp(found.name()))
+                        : unusable.help("use a literal value"));
         return false;
     }
 
-    /** A password can come from the keyboard, and may not be needed at all. */
-    private static String askedFor(String name) {
+    /**
+     * Returns the help for an unusable password, which can be entered at a prompt or may not be
+     * needed.
+     */
+    private static String passwordHelp(String name) {
         return name.contains("become") || name.contains("sudo")
-                ? "if sudo asks for a password, give it with `-K`"
-                : "if the login needs a password, give it with `-k`";
+                ? "if sudo needs a password, enter it with `-K`"
+                : "if the login needs a password, enter it with `-k`";
     }
 
     private static Diagnostic at(Found found, Diagnostic diagnostic) {
         return diagnostic.note("it comes from " + found.definition().origin());
     }
 
-    private void bad(Found found, InventoryErrorCode code, String problem, String help) {
+    private void reportInvalid(Found found, InventoryErrorCode code, String problem, String help) {
         problems.add(
                 at(
                                 found,
@@ -127,15 +130,15 @@ final class ConnectionSettingsReader {
                         .help(help));
     }
 
-    private void only(String name, Set<String> allowed, String reason) {
+    private void requireOneOf(String name, Set<String> allowed, String reason) {
         find(name)
                 .flatMap(found -> scalar(found).filter(v -> !allowed.contains(v)).map(v -> found))
                 .ifPresent(found ->
-                        bad(
+                        reportInvalid(
                                 found,
                                 InventoryErrorCode.CONNECTION_REFUSED,
                                 "is `" + scalar(found).orElse("") + "`: " + reason,
-                                "take the variable away, or leave the host out with `!"
+                                "remove the variable, or exclude the host with `!"
                                         + host.name()
                                         + "`"));
     }
@@ -144,11 +147,11 @@ final class ConnectionSettingsReader {
         if (found.value() instanceof Value.Scalar scalar) {
             return Optional.of(scalar.written());
         }
-        bad(
+        reportInvalid(
                 found,
                 InventoryErrorCode.BAD_CONNECTION,
-                "must be text",
-                "write a single value without blanks");
+                "must be a string",
+                "use a single value without spaces");
         return Optional.empty();
     }
 
@@ -156,7 +159,7 @@ final class ConnectionSettingsReader {
         return text(find(names));
     }
 
-    /** Programs that write inventories leave some values empty: Ansible takes that for none. */
+    /** Treats an empty value as unset, as Ansible does. Inventory generators often emit them. */
     private Optional<String> unlessEmpty(String... names) {
         return text(find(names).filter(found -> !isEmpty(found.value())));
     }
@@ -175,11 +178,11 @@ final class ConnectionSettingsReader {
                         && !text.get().startsWith("-")
                         && text.get().chars().noneMatch(Character::isISOControl);
         if (!usable) {
-            bad(
+            reportInvalid(
                     found.get(),
                     InventoryErrorCode.BAD_CONNECTION,
                     text.get().isBlank() ? "is empty" : "cannot be used by ssh",
-                    "write a value that does not begin with `-`, or take the variable away");
+                    "use a value that does not start with `-`, or remove the variable");
             return Optional.empty();
         }
         return text;
@@ -193,7 +196,7 @@ final class ConnectionSettingsReader {
         }
         OptionalInt port = HostNameAndPort.port(text.get().strip());
         if (port.isEmpty()) {
-            bad(
+            reportInvalid(
                     found.get(),
                     InventoryErrorCode.BAD_PORT,
                     "is `" + text.get() + "`, which is not a port",
@@ -212,16 +215,16 @@ final class ConnectionSettingsReader {
                     } else if (value instanceof Value.Scalar) {
                         return Optional.of(new Value.Secret(value));
                     }
-                    bad(
+                    reportInvalid(
                             found,
                             InventoryErrorCode.BAD_CONNECTION,
-                            "must be text",
-                            "write the password in quotes");
+                            "must be a string",
+                            "put the password in quotes");
                     return Optional.empty();
                 });
     }
 
-    private Optional<Boolean> truth(String... names) {
+    private Optional<Boolean> bool(String... names) {
         Optional<Found> found = find(names);
         Optional<String> text = found.flatMap(this::scalar);
         if (text.isEmpty()) {
@@ -231,22 +234,20 @@ final class ConnectionSettingsReader {
             case "y", "yes", "on", "1", "true", "t", "1.0" -> Optional.of(true);
             case "n", "no", "off", "0", "false", "f", "0.0" -> Optional.of(false);
             default -> {
-                bad(
+                reportInvalid(
                         found.get(),
                         InventoryErrorCode.BAD_CONNECTION,
-                        "is `" + text.get() + "`, which is neither yes nor no",
-                        "write `true` or `false`");
+                        "is `" + text.get() + "`, which is not a boolean",
+                        "use `true` or `false`");
                 yield Optional.empty();
             }
         };
     }
 
-    /**
-     * In the order in which Ansible gives them to ssh, where the first word on a setting counts.
-     */
+    /** Returns the ssh arguments in Ansible's order. For each option, ssh uses the first value. */
     private List<String> arguments() {
         List<String> arguments = new ArrayList<>(words("ansible_ssh_args"));
-        if (!truth("ansible_host_key_checking", "ansible_ssh_host_key_checking").orElse(true)) {
+        if (!bool("ansible_host_key_checking", "ansible_ssh_host_key_checking").orElse(true)) {
             arguments.addAll(List.of("-o", "StrictHostKeyChecking=no"));
         }
         arguments.addAll(words("ansible_ssh_common_args"));
@@ -262,10 +263,10 @@ final class ConnectionSettingsReader {
     private List<String> words(Found found, String text) {
         HostLineSplitter split = HostLineSplitter.split(new SourceText(found.name(), text).all());
         if (split.unclosed().isPresent()) {
-            bad(
+            reportInvalid(
                     found,
                     InventoryErrorCode.BAD_CONNECTION,
-                    "has a quote that is never closed",
+                    "has an unclosed quote",
                     "close it on the same line");
         }
         return split.words().stream().map(HostLineSplitter.Word::text).toList();
@@ -278,11 +279,11 @@ final class ConnectionSettingsReader {
             return Optional.empty();
         }
         if (!text.get().matches("[1-9][0-9]{0,5}")) {
-            bad(
+            reportInvalid(
                     found.get(),
                     InventoryErrorCode.BAD_CONNECTION,
-                    "is `" + text.get() + "`, which is no number of seconds",
-                    "write a whole number from 1, such as `10`");
+                    "is `" + text.get() + "`, which is not a number of seconds",
+                    "use a positive integer, such as `10`");
             return Optional.empty();
         }
         return Optional.of(Duration.ofSeconds(Long.parseLong(text.get())));

@@ -8,14 +8,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The content of a folder, and its paths as they are shown. */
+/** Lists directories and formats their paths for messages. */
 final class FolderListing {
-    /** Stands for bytes of a name that are no character in this locale. */
+    /** The replacement character for file name bytes that the current locale cannot decode. */
     private static final char UNREADABLE = '\ufffd';
 
     private FolderListing() {}
 
-    /** The names in a folder, sorted as Ansible sorts them; none, with an error, if unreadable. */
+    /**
+     * Returns the names in a directory in Ansible's sort order. If it is unreadable, reports an
+     * error and returns none.
+     */
     static List<String> of(Path directory, DiagnosticCollector problems) {
         try (Stream<Path> entries = Files.list(directory)) {
             List<String> names =
@@ -28,21 +31,21 @@ final class FolderListing {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.NOT_FOUND,
-                                    "cannot read the folder `" + shown(directory) + "`")
+                                    "cannot read the directory `" + shown(directory) + "`")
                             .note(String.valueOf(e.getMessage())));
             return List.of();
         }
     }
 
     /**
-     * An error and no warning: the file cannot be matched to a host or group, and its variables
-     * would be missing.
+     * An error rather than a warning: the file cannot be matched to a host or group, so its
+     * variables would be missing.
      */
     private static Diagnostic unreadable(Path directory, String name) {
         return Diagnostic.error(
                         InventoryErrorCode.NOT_FOUND,
-                        "cannot read the name of `" + shown(directory.resolve(name)) + "`")
-                .note("it is not UTF-8, or the locale (LC_ALL, LC_CTYPE, LANG) is not")
+                        "cannot decode the file name `" + shown(directory.resolve(name)) + "`")
+                .note("either the name or the locale (LC_ALL, LC_CTYPE, LANG) is not UTF-8")
                 .help("run with `LC_ALL=C.UTF-8`, or rename the file");
     }
 
@@ -50,7 +53,10 @@ final class FolderListing {
         return path.toString();
     }
 
-    /** The last dot of a name and what follows; empty for none, or for a leading dot. */
+    /**
+     * Returns the extension including its dot, or an empty string. Leading dots do not start an
+     * extension.
+     */
     static String ending(String name) {
         int dot = name.lastIndexOf('.');
         int first = 0;

@@ -14,13 +14,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder that may hold {@code group_vars/} and {@code host_vars/}. For each group or host counts
- * the first that is there: {@code NAME} (a file, or a folder of files), {@code NAME.yml}, {@code
+ * Reads {@code group_vars/} and {@code host_vars/} in a directory. For each group or host, only the
+ * first of these that exists is read: {@code NAME} (a file or directory), {@code NAME.yml}, {@code
  * NAME.yaml}, {@code NAME.json}.
  */
 final class GroupAndHostVarsReader {
-    private static final List<String> ENDINGS = List.of("", ".yml", ".yaml", ".json");
-    private static final int DEEPEST = 20;
+    private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
+    private static final int MAX_DEPTH = 20;
 
     private final Path folder;
 
@@ -28,7 +28,7 @@ final class GroupAndHostVarsReader {
         this.folder = folder;
     }
 
-    /** The variables of the folder, by group and by host. */
+    /** The variables found in a directory, by group and by host. */
     record Found(
             Path folder,
             Map<String, VariableLayers.Layer> groups,
@@ -50,20 +50,20 @@ final class GroupAndHostVarsReader {
     }
 
     /**
-     * Reads the folder, or returns what is among these already: a folder often holds several
-     * inventories and the playbook too, and each mistake in it is reported once.
+     * Reads the directory, or reuses an earlier result for it. Several inventories and the playbook
+     * often share a directory, and each error should be reported once.
      */
-    Found read(Inventory.Members members, List<Found> already, DiagnosticCollector problems) {
-        Path place = folder.toAbsolutePath().normalize();
-        return already.stream()
-                .filter(found -> found.folder().equals(place))
+    Found read(Inventory.Members members, List<Found> previous, DiagnosticCollector problems) {
+        Path varsPath = folder.toAbsolutePath().normalize();
+        return previous.stream()
+                .filter(found -> found.folder().equals(varsPath))
                 .findFirst()
-                .orElseGet(() -> read(place, members, problems));
+                .orElseGet(() -> read(varsPath, members, problems));
     }
 
-    private Found read(Path place, Inventory.Members members, DiagnosticCollector problems) {
+    private Found read(Path varsPath, Inventory.Members members, DiagnosticCollector problems) {
         return new Found(
-                place,
+                varsPath,
                 read(
                         "group_vars",
                         VariableOrigin.Kind.GROUP_FILE,
@@ -81,18 +81,18 @@ final class GroupAndHostVarsReader {
             VariableOrigin.Kind origin,
             Set<String> names,
             DiagnosticCollector problems) {
-        Path place = folder.resolve(kind);
-        if (!Files.isDirectory(place)) {
+        Path varsPath = folder.resolve(kind);
+        if (!Files.isDirectory(varsPath)) {
             return Map.of();
         }
-        // One listing instead of four questions to the file system for each host.
-        Set<String> there = new TreeSet<>(FolderListing.of(place, problems));
+        // One listing instead of four file system lookups per host.
+        Set<String> entries = new TreeSet<>(FolderListing.of(varsPath, problems));
         Map<String, VariableLayers.Layer> layers = new LinkedHashMap<>();
-        if (there.isEmpty()) {
+        if (entries.isEmpty()) {
             return layers;
         }
         for (String name : names) {
-            List<Path> files = files(place, name, there, problems);
+            List<Path> files = files(varsPath, name, entries, problems);
             List<InventoryVariable> variables = new ArrayList<>();
             files.forEach(file -> variables.addAll(variables(file, problems)));
             if (!variables.isEmpty()) {
@@ -103,7 +103,10 @@ final class GroupAndHostVarsReader {
         return layers;
     }
 
-    /** Encrypted files lie beside many inventories, and few playbooks need what is in them. */
+    /**
+     * Reads a variable file. An encrypted file is only a warning: many inventories have one, and
+     * few playbooks need it.
+     */
     private static List<InventoryVariable> variables(Path file, DiagnosticCollector problems) {
         DiagnosticCollector found = new DiagnosticCollector();
         List<InventoryVariable> variables = VariableFile.read(file, found);
@@ -111,23 +114,26 @@ final class GroupAndHostVarsReader {
                 .map(d ->
                         d.code() == InventoryErrorCode.ENCRYPTED
                                 ? d.asWarning()
-                                        .note("a playbook that uses its variables is refused")
+                                        .note("a playbook that uses its variables is rejected")
                                 : d)
                 .forEach(problems::add);
         return variables;
     }
 
     private static List<Path> files(
-            Path place, String name, Set<String> there, DiagnosticCollector problems) {
+            Path varsPath, String name, Set<String> entries, DiagnosticCollector problems) {
         List<String> candidates =
-                ENDINGS.stream().map(ending -> name + ending).filter(there::contains).toList();
+                EXTENSIONS.stream()
+                        .map(extension -> name + extension)
+                        .filter(entries::contains)
+                        .toList();
         if (candidates.isEmpty()) {
             return List.of();
         }
-        Path chosen = place.resolve(candidates.getFirst());
+        Path chosen = varsPath.resolve(candidates.getFirst());
         boolean directory = Files.isDirectory(chosen);
         for (String other : candidates.subList(1, candidates.size())) {
-            problems.add(shadowed(place.resolve(other), chosen, directory));
+            problems.add(shadowed(varsPath.resolve(other), chosen, directory));
         }
         List<Path> found = new ArrayList<>();
         if (directory) {
@@ -144,24 +150,23 @@ final class GroupAndHostVarsReader {
                         InventoryErrorCode.SHADOWED_FILE,
                         "`"
                                 + FolderListing.shown(file)
-                                + "` is not read, because `"
+                                + "` is ignored because `"
                                 + chosen.getFileName()
                                 + (directory ? "/" : "")
-                                + "` is",
+                                + "` takes precedence",
                         Optional.empty(),
                         "",
                         List.of(),
                         List.of(),
                         List.of())
                 .note(
-                        "of several files for one name only the first is read, in this"
-                                + " order: no ending, .yml, .yaml, .json")
-                .help(directory ? "move the file into the folder" : "put everything into one file");
+                        "only the first file for a name is read, in this order: no extension, .yml, .yaml, .json")
+                .help(directory ? "move the file into the directory" : "merge the files into one");
     }
 
     private static void collect(
             Path directory, int depth, List<Path> found, DiagnosticCollector problems) {
-        if (depth > DEEPEST) {
+        if (depth > MAX_DEPTH) {
             problems.add(
                     Diagnostic.error(
                             InventoryErrorCode.TOO_LARGE,
@@ -173,12 +178,12 @@ final class GroupAndHostVarsReader {
                 continue;
             }
             Path path = directory.resolve(name);
-            String ending = FolderListing.ending(name);
+            String extension = FolderListing.ending(name);
             if (Files.isDirectory(path)) {
-                if (ending.isEmpty()) {
+                if (extension.isEmpty()) {
                     collect(path, depth + 1, found, problems);
                 }
-            } else if (ENDINGS.contains(ending) && Files.isRegularFile(path)) {
+            } else if (EXTENSIONS.contains(extension) && Files.isRegularFile(path)) {
                 found.add(path);
             }
         }

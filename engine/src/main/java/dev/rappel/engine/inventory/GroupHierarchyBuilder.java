@@ -17,12 +17,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Makes the inventory from the draft: every group comes under {@code all}, every host into some
- * group, depths are counted, circles found. Each step looks at each group and host once.
+ * Builds the group hierarchy from a draft: puts every group under {@code all} and every host in a
+ * group, computes depths and detects cycles. Each step visits each group and host once.
  */
 final class GroupHierarchyBuilder {
-    /** Groups nested deeper than this are a mistake. */
-    private static final int DEEPEST = 100;
+    /** Deeper nesting is reported as an error. */
+    private static final int MAX_DEPTH = 100;
 
     private final InventoryDraft draft;
     private final Map<String, List<String>> parents = new HashMap<>();
@@ -33,7 +33,7 @@ final class GroupHierarchyBuilder {
         this.draft = draft;
     }
 
-    /** The groups and hosts; a circle among the groups is reported and cut. */
+    /** Returns the groups and hosts. A cycle among the groups is reported and broken. */
     static Inventory.Members of(InventoryDraft draft) {
         return new GroupHierarchyBuilder(draft).members();
     }
@@ -63,7 +63,7 @@ final class GroupHierarchyBuilder {
         return parents.computeIfAbsent(group, _ -> new ArrayList<>());
     }
 
-    /** The longest way from the top, by taking groups whose parents are all done. */
+    /** Computes each group's longest path from {@code all}, in topological order. */
     private void countDepths(List<String> top) {
         Map<String, Integer> waiting = new HashMap<>();
         draft.groups.keySet().forEach(name -> waiting.put(name, parents(name).size()));
@@ -72,64 +72,65 @@ final class GroupHierarchyBuilder {
         depths.put(HostGroup.ALL, 0);
         while (!ready.isEmpty()) {
             String group = ready.remove();
-            int below = depths.getOrDefault(group, 0) + 1;
+            int childDepth = depths.getOrDefault(group, 0) + 1;
             List<String> children =
                     group.equals(HostGroup.ALL)
                             ? top
                             : List.copyOf(draft.known(group).children.keySet());
             for (String child : children) {
-                depths.merge(child, below, Math::max);
+                depths.merge(child, childDepth, Math::max);
                 if (waiting.merge(child, -1, Integer::sum) == 0) {
                     ready.add(child);
-                    tooDeep(child, below);
+                    checkDepth(child, childDepth);
                 }
             }
             waiting.remove(group);
         }
         if (!waiting.isEmpty()) {
-            circle(waiting.keySet());
+            reportCycle(waiting.keySet());
         }
     }
 
-    private void tooDeep(String group, int depth) {
-        SourceSpan place = draft.known(group).declared;
-        if (depth == DEEPEST + 1 && place != null) {
+    private void checkDepth(String group, int depth) {
+        SourceSpan span = draft.known(group).declared;
+        if (depth == MAX_DEPTH + 1 && span != null) {
             draft.problems.add(
                     Diagnostic.error(
                             InventoryErrorCode.TOO_LARGE,
-                            "groups more than " + DEEPEST + " levels deep",
-                            place));
+                            "groups are nested more than " + MAX_DEPTH + " levels deep",
+                            span));
         }
     }
 
-    /** Walks up from a group that was never ready until a group comes again. */
-    private void circle(Set<String> left) {
-        String group = left.iterator().next();
+    /**
+     * Reports a cycle, found by following parents from an unprocessed group until a group repeats.
+     */
+    private void reportCycle(Set<String> unprocessed) {
+        String group = unprocessed.iterator().next();
         Set<String> walked = new LinkedHashSet<>();
         while (walked.add(group)) {
             String from = group;
-            group = parents(from).stream().filter(left::contains).findFirst().orElse(from);
+            group = parents(from).stream().filter(unprocessed::contains).findFirst().orElse(from);
         }
-        List<String> circle = new ArrayList<>(walked);
-        circle = circle.subList(circle.indexOf(group), circle.size()).reversed();
+        List<String> cycle = new ArrayList<>(walked);
+        cycle = cycle.subList(cycle.indexOf(group), cycle.size()).reversed();
         List<SourceSpan> edges = new ArrayList<>();
-        for (int i = 0; i < circle.size(); i++) {
-            DraftGroup parent = draft.known(circle.get(i));
-            SourceSpan edge = parent.children.get(circle.get((i + 1) % circle.size()));
+        for (int i = 0; i < cycle.size(); i++) {
+            DraftGroup parent = draft.known(cycle.get(i));
+            SourceSpan edge = parent.children.get(cycle.get((i + 1) % cycle.size()));
             if (edge != null) {
                 edges.add(edge);
             }
         }
         Diagnostic found =
                 edges.isEmpty()
-                        ? Diagnostic.error(
-                                InventoryErrorCode.GROUP_CIRCLE, "groups contain each other")
+                        ? Diagnostic.error(InventoryErrorCode.GROUP_CIRCLE, "groups form a cycle")
                         : Diagnostic.error(
                                 InventoryErrorCode.GROUP_CIRCLE,
-                                "groups contain each other: "
-                                        + String.join(" → ", circle)
+                                "groups form a cycle: "
+                                        + String.join(" → ", cycle)
                                         + " → "
-                                        + circle.getFirst(),
+                                        + cycle.getFirst(),
                                 edges.getLast());
         for (SourceSpan edge : edges.subList(0, Math.max(0, Math.min(10, edges.size() - 1)))) {
             found = found.related(edge, "and here");
@@ -139,21 +140,21 @@ final class GroupHierarchyBuilder {
 
     private SequencedMap<String, HostGroup> groups(List<String> top) {
         SequencedMap<String, List<String>> direct = directGroups();
-        Set<String> strays = new LinkedHashSet<>();
-        Set<String> notStrays = new LinkedHashSet<>();
+        Set<String> ungrouped = new LinkedHashSet<>();
+        Set<String> grouped = new LinkedHashSet<>();
         direct.forEach((host, groups) -> {
             List<String> others =
                     ancestors(groups).stream().filter(g -> !g.equals(HostGroup.UNGROUPED)).toList();
-            (others.isEmpty() ? strays : notStrays).add(host);
+            (others.isEmpty() ? ungrouped : grouped).add(host);
         });
-        SequencedMap<String, HostGroup> made = new LinkedHashMap<>();
+        SequencedMap<String, HostGroup> result = new LinkedHashMap<>();
         for (DraftGroup group : draft.groups.values()) {
             Set<String> hosts = new LinkedHashSet<>(group.hosts);
             if (group.name.equals(HostGroup.UNGROUPED)) {
-                hosts.removeAll(notStrays);
-                hosts.addAll(strays);
+                hosts.removeAll(grouped);
+                hosts.addAll(ungrouped);
             }
-            made.put(
+            result.put(
                     group.name,
                     new HostGroup(
                             group.name,
@@ -165,7 +166,7 @@ final class GroupHierarchyBuilder {
                             depths.getOrDefault(group.name, 0),
                             group.priority));
         }
-        return made;
+        return result;
     }
 
     private SequencedMap<String, List<String>> directGroups() {
@@ -181,7 +182,7 @@ final class GroupHierarchyBuilder {
     }
 
     private SequencedMap<String, Host> hosts() {
-        SequencedMap<String, Host> made = new LinkedHashMap<>();
+        SequencedMap<String, Host> result = new LinkedHashMap<>();
         SequencedMap<String, List<String>> direct = directGroups();
         draft.hosts
                 .values()
@@ -193,12 +194,14 @@ final class GroupHierarchyBuilder {
                     } else if (groups.isEmpty()) {
                         groups.add(HostGroup.UNGROUPED);
                     }
-                    made.put(host.name, new Host(host.name, host.declared, groups));
+                    result.put(host.name, new Host(host.name, host.declared, groups));
                 });
-        return made;
+        return result;
     }
 
-    /** The groups and all groups that hold them, except {@code all}; the strongest last. */
+    /**
+     * Returns the groups and their ancestors except {@code all}, in ascending order of precedence.
+     */
     private List<String> ancestors(List<String> groups) {
         List<String> known = ancestors.get(groups);
         if (known != null) {

@@ -4,12 +4,12 @@ import dev.rappel.engine.text.SourceSpan;
 import java.util.List;
 
 /**
- * A host as the inventory names it.
+ * A host in the inventory.
  *
- * @param name its name in the inventory, which need not be its address
- * @param declared where it is first named
- * @param groups the names of all groups that it is in, through children too, without {@code all},
- *     in order of precedence: the last one's variables win
+ * @param name the inventory name, which need not be the address
+ * @param declared where the host is first declared
+ * @param groups all groups that contain it directly or indirectly, except {@code all}, in ascending
+ *     order of precedence
  */
 public record Host(String name, SourceSpan declared, List<String> groups) {
     public Host {
@@ -17,8 +17,8 @@ public record Host(String name, SourceSpan declared, List<String> groups) {
     }
 
     /**
-     * A name stands for one host of an inventory; what a record has by itself takes each command a
-     * hundredth of a second to make.
+     * The name is unique within an inventory. The generated record method would add 10 ms to each
+     * command's startup.
      */
     @Override
     public int hashCode() {

@@ -7,13 +7,14 @@ import java.util.Optional;
 /**
  * A group of hosts.
  *
- * @param declared where it is first named; empty for {@code all} and {@code ungrouped} when the
- *     files do not name them
- * @param hosts the names of the hosts that are in it directly, in the order of the files
- * @param children the names of the groups that are in it directly, in the order of the files
- * @param depth the longest way down from {@code all}; deeper groups' variables win
- * @param priority {@code ansible_group_priority}: among groups of one depth the higher one's
- *     variables win; 1 if not set
+ * @param declared where the group is first declared; empty for an implicit {@code all} or {@code
+ *     ungrouped}
+ * @param hosts the names of its direct hosts, in declaration order
+ * @param children the names of its direct child groups, in declaration order
+ * @param depth the length of the longest path from {@code all}; variables of deeper groups take
+ *     precedence
+ * @param priority {@code ansible_group_priority}, 1 by default; at equal depth, the higher priority
+ *     takes precedence
  */
 public record HostGroup(
         String name,
@@ -22,10 +23,10 @@ public record HostGroup(
         List<String> children,
         int depth,
         int priority) {
-    /** The group that holds every host. */
+    /** The group that contains every host. */
     public static final String ALL = "all";
 
-    /** The group of the hosts that are in no other. */
+    /** The group of hosts that belong to no other group. */
     public static final String UNGROUPED = "ungrouped";
 
     public HostGroup {

@@ -10,35 +10,35 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The value of {@code --limit}: a pattern that the hosts of another pattern must meet too. {@code
- * @file} stands for the lines of a file, one part a line; lines that begin with {@code #} say
- * nothing. A limit keeps the order of what it limits.
+ * The value of {@code --limit}: a pattern that further restricts the hosts of another pattern and
+ * preserves their order. {@code @file} reads one pattern part per line; lines starting with {@code
+ * #} are comments.
  */
 public record HostLimit(HostPattern pattern) {
 
-    /** Reads a limit; what is wrong with it or with its files is reported. */
+    /** Parses a limit and reports errors in it or in its files. */
     public static Optional<HostLimit> parse(String text, DiagnosticCollector problems) {
         if (text.indexOf('@') < 0) {
             SourceText source = new SourceText("--limit", text);
             return HostPattern.parse(text, TextPositions.of(source), problems).map(HostLimit::new);
         }
         List<HostPattern.Part> parts = new ArrayList<>();
-        boolean whole = true;
+        boolean valid = true;
         for (String piece : text.split(",", -1)) {
             if (piece.isBlank()) {
                 continue;
             }
             if (piece.strip().startsWith("@")) {
-                whole &= file(piece.strip().substring(1).strip(), parts, problems);
+                valid &= file(piece.strip().substring(1).strip(), parts, problems);
             } else {
                 SourceText source = new SourceText("--limit", piece.strip());
                 Optional<HostPattern> pattern =
                         HostPattern.parse(piece.strip(), TextPositions.of(source), problems);
                 pattern.ifPresent(p -> parts.addAll(p.parts()));
-                whole &= pattern.isPresent();
+                valid &= pattern.isPresent();
             }
         }
-        return whole ? Optional.of(new HostLimit(new HostPattern(text, parts))) : Optional.empty();
+        return valid ? Optional.of(new HostLimit(new HostPattern(text, parts))) : Optional.empty();
     }
 
     private static Optional<Path> path(String name, DiagnosticCollector problems) {
@@ -47,12 +47,12 @@ public record HostLimit(HostPattern pattern) {
                 return Optional.of(Path.of(name));
             }
         } catch (InvalidPathException e) {
-            // Said below: there can be no such file.
+            // Reported below.
         }
         problems.add(
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_LIMIT_FILE,
-                                "`@" + name + "` does not name a file")
+                                "`@" + name + "` is not a valid file name")
                         .help("write `--limit @FILE`"));
         return Optional.empty();
     }
@@ -64,7 +64,7 @@ public record HostLimit(HostPattern pattern) {
         if (source.isEmpty()) {
             return false;
         }
-        boolean whole = true;
+        boolean valid = true;
         int before = parts.size();
         for (int number = 1; number <= source.get().lineCount(); number++) {
             String line = source.get().lineText(number);
@@ -72,22 +72,22 @@ public record HostLimit(HostPattern pattern) {
                 continue;
             }
             int start = source.get().lineStart(number);
-            TextPositions places = (from, to) -> source.get().span(start + from, start + to);
+            TextPositions positions = (from, to) -> source.get().span(start + from, start + to);
             Optional<HostPattern.Part> part =
-                    new HostPatternReader(line, places, problems).single();
+                    new HostPatternReader(line, positions, problems).single();
             part.ifPresent(parts::add);
-            whole &= part.isPresent();
+            valid &= part.isPresent();
         }
-        if (whole && parts.size() == before) {
+        if (valid && parts.size() == before) {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.BAD_LIMIT_FILE,
-                                    "the limit file `" + source.get().name() + "` names no host",
+                                    "the limit file `" + source.get().name() + "` lists no hosts",
                                     source.get().span(0, 0))
                             .note("an empty limit would not limit anything")
-                            .help("write one name or pattern a line"));
+                            .help("list one name or pattern per line"));
             return false;
         }
-        return whole;
+        return valid;
     }
 }

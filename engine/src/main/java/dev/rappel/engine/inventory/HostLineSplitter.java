@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Splits a host line of an INI inventory into words as a POSIX shell would, which is what Ansible
- * does (Python's {@code shlex.split(line, comments=True)}): quotes group, a backslash takes the
- * next character as it is, {@code #} begins a comment, even in the middle of a word.
+ * Splits a host line of an INI inventory into words by POSIX shell rules, as Ansible does with
+ * Python's {@code shlex.split(line, comments=True)}. Quotes group, a backslash escapes the next
+ * character, and {@code #} starts a comment even inside a word.
  *
- * @param cut where a comment begins right behind a word, so that a reader may take it for a part
- * @param unclosed where a quote opens that never closes, or a backslash has nothing behind it
+ * @param cut a comment that directly follows a word and could be mistaken for part of it
+ * @param unclosed the position of an unclosed quote or trailing backslash
  */
 record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<SourceSpan> unclosed) {
 
-    /** One word, unquoted, which knows where each of its characters stands. */
+    /** An unquoted word with the source position of each character. */
     static final class Word {
         private final String text;
-        private final int[] places;
+        private final int[] offsets;
         private final SourceSpan span;
 
-        private Word(String text, int[] places, SourceSpan span) {
+        private Word(String text, int[] offsets, SourceSpan span) {
             this.text = text;
-            this.places = places;
+            this.offsets = offsets;
             this.span = span;
         }
 
@@ -36,13 +36,13 @@ record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<Sou
             return span;
         }
 
-        /** The place of a part of this word in the file. */
+        /** Returns the source span of a substring of this word. */
         SourceSpan part(int from, int to) {
             if (from >= to) {
-                int at = from < places.length ? places[from] : span.end();
+                int at = from < offsets.length ? offsets[from] : span.end();
                 return span.source().span(at, at);
             }
-            return span.source().span(places[from], places[to - 1] + 1);
+            return span.source().span(offsets[from], offsets[to - 1] + 1);
         }
     }
 
@@ -55,7 +55,7 @@ record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<Sou
         private final SourceSpan line;
         private final List<Word> words = new ArrayList<>();
         private final StringBuilder word = new StringBuilder();
-        private int[] places = new int[16];
+        private int[] offsets = new int[16];
         private int begin = -1;
         private int at;
         private Optional<SourceSpan> cut = Optional.empty();
@@ -125,16 +125,16 @@ record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<Sou
         }
 
         private void take(int from) {
-            if (word.length() == places.length) {
-                places = Arrays.copyOf(places, places.length * 2);
+            if (word.length() == offsets.length) {
+                offsets = Arrays.copyOf(offsets, offsets.length * 2);
             }
-            places[word.length()] = line.start() + from;
+            offsets[word.length()] = line.start() + from;
             word.append(text.charAt(from));
         }
 
         private void end() {
             if (begin >= 0) {
-                int[] own = Arrays.copyOf(places, word.length());
+                int[] own = Arrays.copyOf(offsets, word.length());
                 words.add(new Word(word.toString(), own, line.part(begin, at)));
                 word.setLength(0);
                 begin = -1;

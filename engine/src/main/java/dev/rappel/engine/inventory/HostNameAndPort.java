@@ -4,16 +4,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A host's name with an optional port, as inventories write it: {@code web1}, {@code web1:2222},
- * {@code 2001:db8::1}, {@code [2001:db8::1]:22}. Ranges may still be in the name.
+ * A host name with an optional port, as written in inventories: {@code web1}, {@code web1:2222},
+ * {@code 2001:db8::1}, {@code [2001:db8::1]:22}. The name may still contain ranges.
  *
  * @param name the name without brackets and port
- * @param from where the name begins in the text
- * @param port the digits of the port; empty where there is none
+ * @param from the offset of the name in the input
+ * @param port the digits of the port, or an empty string
  */
 record HostNameAndPort(String name, int from, String port) {
 
-    /** Takes the port off; never fails, because every text is some name. */
+    /** Splits off the port. Never fails, because the name is validated separately. */
     static HostNameAndPort split(String text) {
         int bracket = text.startsWith("[") ? text.lastIndexOf("]:") : -1;
         if (bracket > 1 && isDigits(text, bracket + 2)) {
@@ -48,12 +48,12 @@ record HostNameAndPort(String name, int from, String port) {
         return -1;
     }
 
-    /** The port as a number; empty if it is not one from 1 to 65535. */
+    /** Returns the port, or empty unless it is between 1 and 65535. */
     OptionalInt portNumber() {
         return port(port);
     }
 
-    /** A port from its digits; empty if they are not a number from 1 to 65535. */
+    /** Parses a port, or returns empty unless it is a number between 1 and 65535. */
     static OptionalInt port(String digits) {
         if (digits.length() > 9 || !isDigits(digits, 0)) {
             return OptionalInt.empty();
@@ -63,33 +63,33 @@ record HostNameAndPort(String name, int from, String port) {
     }
 
     /**
-     * The reason why a name, its ranges expanded, cannot be a host's; empty if it can. Names go
-     * into host patterns, into file names and to {@code ssh}, so what means something else there is
-     * refused.
+     * Returns why an expanded name is not a valid host name, or empty if it is valid. Names are
+     * used in host patterns, file names and {@code ssh} arguments, so characters that are special
+     * there are rejected.
      */
     static Optional<String> objection(String name) {
         if (name.isEmpty()) {
-            return Optional.of("a host needs a name");
+            return Optional.of("a host name cannot be empty");
         }
         if (name.startsWith("-")) {
-            return Optional.of("ssh would take a name that begins with `-` for an option");
+            return Optional.of("ssh would treat a name that starts with `-` as an option");
         }
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             if (Character.isWhitespace(c) || Character.isISOControl(c)) {
-                return Optional.of("a host's name cannot contain blanks");
+                return Optional.of("a host name cannot contain whitespace");
             }
             if ("[]*?!&~,;|<>()\"'`$\\{}=@/#".indexOf(c) >= 0) {
-                return Optional.of("a host's name cannot contain `" + c + "`");
+                return Optional.of("a host name cannot contain `" + c + "`");
             }
         }
         if (name.indexOf(':') >= 0 && !isIpv6(name)) {
-            return Optional.of("a host's name cannot contain `:` unless it is an IPv6 address");
+            return Optional.of("a host name cannot contain `:` unless it is an IPv6 address");
         }
         return Optional.empty();
     }
 
-    /** An IPv6 address without the brackets that it needs in front of a port only. */
+    /** Removes the brackets around an IPv6 address, which are only needed before a port. */
     static String withoutBrackets(String address) {
         return isInBrackets(address) ? address.substring(1, address.length() - 1) : address;
     }
@@ -106,20 +106,20 @@ record HostNameAndPort(String name, int from, String port) {
         String address = zone > 0 ? text.substring(0, zone) : text;
         int gap = address.indexOf("::");
         if (gap < 0) {
-            return pieces(address) == 8;
+            return countGroups(address) == 8;
         }
         String left = address.substring(0, gap);
         String right = address.substring(gap + 2);
-        int before = left.isEmpty() ? 0 : pieces(left);
-        int after = right.isEmpty() ? 0 : pieces(right);
+        int before = left.isEmpty() ? 0 : countGroups(left);
+        int after = right.isEmpty() ? 0 : countGroups(right);
         return before >= 0
                 && after >= 0
                 && before + after <= 7
                 && (left.isEmpty() || left.indexOf('.') < 0);
     }
 
-    /** The number of groups of 16 bits in the text; -1 if it is not a row of them. */
-    private static int pieces(String text) {
+    /** Counts the colon-separated 16-bit groups, or returns -1 if the input is malformed. */
+    private static int countGroups(String text) {
         String[] pieces = text.split(":", -1);
         int count = 0;
         for (int i = 0; i < pieces.length; i++) {
@@ -148,8 +148,8 @@ record HostNameAndPort(String name, int from, String port) {
         if (bytes.length != 4) {
             return false;
         }
-        for (String one : bytes) {
-            if (!isDigits(one, 0) || one.length() > 3 || Integer.parseInt(one) > 255) {
+        for (String octet : bytes) {
+            if (!isDigits(octet, 0) || octet.length() > 3 || Integer.parseInt(octet) > 255) {
                 return false;
             }
         }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A selection of hosts: names of hosts and groups, joined by {@code :} or {@code ,}; {@code &name}
- * keeps only what is also there, {@code !name} takes away; globs ({@code web*}), regular
- * expressions ({@code ~web\d+}), positions ({@code web[0]}, {@code web[0:2]} with both ends, {@code
- * web[-1]}).
+ * A host pattern: host and group names joined by {@code :} or {@code ,}. {@code &name} intersects
+ * and {@code !name} excludes. A part may be a glob ({@code web*}) or a regular expression ({@code
+ * ~web\d+}), or have a subscript ({@code web[0]}, {@code web[-1]}, or the inclusive {@code
+ * web[0:2]}).
  *
- * <p>The order of the parts does not matter for {@code &} and {@code !}: they apply last. The order
- * of the others is the order of the hosts.
+ * <p>Intersections and exclusions apply last, wherever they appear. The order of the other parts
+ * determines the order of the hosts.
  *
- * @param text as it was written
+ * @param text the pattern as written
  */
 public record HostPattern(String text, List<Part> parts) {
 
@@ -28,7 +28,7 @@ public record HostPattern(String text, List<Part> parts) {
 
     /** The names that a part selects. */
     public sealed interface Names {
-        /** Just this one. */
+        /** An exact name. */
         record Exactly(String name) implements Names {}
 
         record Like(String glob) implements Names {}
@@ -37,41 +37,42 @@ public record HostPattern(String text, List<Part> parts) {
     }
 
     /**
-     * Positions in the list of hosts that a part means, from 0. Negative ones count from the end.
+     * A zero-based subscript into the hosts that a part matches. Negative indexes count from the
+     * end.
      *
-     * @param last the last one, included; empty for all that follow
-     * @param one whether it is a single position, which must be there
+     * @param last the inclusive end, or empty for an open range
+     * @param one whether this is a single index, which must be in range
      */
     public record Positions(int first, Optional<Integer> last, boolean one) {}
 
     /**
-     * One part.
+     * One part of a pattern.
      *
-     * @param text the part without its sign and its positions
-     * @param span where it stands
+     * @param text the part without its sign and subscript
+     * @param span its source location
      */
     public record Part(
             Sign sign, String text, Names names, Optional<Positions> positions, SourceSpan span) {}
 
-    /** Longer than any pattern that a person writes. */
+    /** The maximum length of a pattern, far beyond any written by hand. */
     static final int LONGEST = 10_000;
 
     public HostPattern {
         parts = List.copyOf(parts);
     }
 
-    /** Reads a pattern; what is wrong with it is reported. */
+    /** Parses a pattern and reports its errors. */
     public static Optional<HostPattern> parse(
-            String text, TextPositions places, DiagnosticCollector problems) {
-        return new HostPatternReader(text, places, problems).read();
+            String text, TextPositions positions, DiagnosticCollector problems) {
+        return new HostPatternReader(text, positions, problems).read();
     }
 
-    /** Reads a pattern that stands in no file, such as a word of the command line. */
+    /** Parses a pattern that does not come from a file, such as a command-line argument. */
     public static Optional<HostPattern> parse(String text, DiagnosticCollector problems) {
         return parse(text, TextPositions.of(new SourceText("pattern", text)), problems);
     }
 
-    /** The whole inventory. */
+    /** Returns the pattern that matches all hosts. */
     public static HostPattern all() {
         SourceSpan span = new SourceText("pattern", HostGroup.ALL).all();
         return new HostPattern(
@@ -86,14 +87,14 @@ public record HostPattern(String text, List<Part> parts) {
     }
 
     /**
-     * The hosts of an inventory that this pattern means, in its own order. An unknown name is a
-     * warning where other parts leave some host, and an error where they do not.
+     * Returns the matching hosts in pattern order. An unknown name is a warning if other parts
+     * match some host, and an error otherwise.
      */
     public List<Host> select(Inventory inventory, DiagnosticCollector problems) {
         return new HostSelector(inventory, problems).select(this, Optional.empty());
     }
 
-    /** The hosts that the limit selects too. */
+    /** Returns the hosts that match both this pattern and the limit. */
     public List<Host> select(Inventory inventory, HostLimit limit, DiagnosticCollector problems) {
         return new HostSelector(inventory, problems).select(this, Optional.of(limit.pattern()));
     }

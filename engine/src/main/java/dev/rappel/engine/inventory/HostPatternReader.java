@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Reads host patterns by Ansible's rules, but refuses those of which Ansible quietly makes
- * something else: a broken regular expression, an empty pattern or {@code 2001:*} there select
- * every host.
+ * Parses host patterns by Ansible's rules, but rejects those that Ansible silently misinterprets.
+ * In Ansible, an invalid regular expression, an empty pattern and {@code 2001:*} all select every
+ * host.
  */
 final class HostPatternReader {
     private static final java.util.regex.Pattern SUBSCRIPT =
@@ -25,17 +25,17 @@ final class HostPatternReader {
     private static final java.util.regex.Pattern BRACKETS =
             java.util.regex.Pattern.compile(".+\\[([^\\[\\]]*)\\]");
 
-    /** A stretch of the text. */
+    /** A range of offsets in the pattern. */
     private record Piece(int from, int to) {}
 
     private final String text;
-    private final TextPositions places;
+    private final TextPositions textPositions;
     private final DiagnosticCollector problems;
-    private boolean wrong;
+    private boolean invalid;
 
-    HostPatternReader(String text, TextPositions places, DiagnosticCollector problems) {
+    HostPatternReader(String text, TextPositions textPositions, DiagnosticCollector problems) {
         this.text = text;
-        this.places = places;
+        this.textPositions = textPositions;
         this.problems = problems;
     }
 
@@ -46,7 +46,7 @@ final class HostPatternReader {
                     0,
                     text.length(),
                     "an empty pattern selects no hosts",
-                    "name hosts or groups, or `all`");
+                    "specify hosts, groups or `all`");
             return Optional.empty();
         }
         if (text.length() > HostPattern.LONGEST) {
@@ -54,38 +54,38 @@ final class HostPatternReader {
                     InventoryErrorCode.TOO_LARGE,
                     0,
                     text.length(),
-                    "a pattern of more than " + HostPattern.LONGEST + " characters",
-                    "put the names into a file, one a line, and write `--limit @file`");
+                    "the pattern is longer than " + HostPattern.LONGEST + " characters",
+                    "list the names in a file, one per line, and use `--limit @file`");
             return Optional.empty();
         }
         boolean commas = text.indexOf(',') >= 0;
         List<Part> parts = new ArrayList<>();
-        for (Piece piece : commas ? atCommas() : atColons()) {
+        for (Piece piece : commas ? splitAtCommas() : splitAtColons()) {
             part(piece, commas).ifPresent(parts::add);
         }
-        if (!wrong && parts.isEmpty()) {
+        if (!invalid && parts.isEmpty()) {
             report(
                     InventoryErrorCode.EMPTY_PATTERN,
                     0,
                     text.length(),
                     "an empty pattern selects no hosts",
-                    "name hosts or groups, or `all`");
+                    "specify hosts, groups or `all`");
         }
         if (!commas) {
-            everything(parts);
+            rejectWildcardPart(parts);
         }
-        return wrong ? Optional.empty() : Optional.of(new HostPattern(text, parts));
+        return invalid ? Optional.empty() : Optional.of(new HostPattern(text, parts));
     }
 
-    /** One line of a limit file, which is a single part. */
+    /** Parses one line of a limit file as a single part. */
     Optional<Part> single() {
         Optional<Part> part = part(trimmed(0, text.length()), true);
-        return wrong ? Optional.empty() : part;
+        return invalid ? Optional.empty() : part;
     }
 
     private void report(InventoryErrorCode code, int from, int to, String title, String help) {
-        wrong = true;
-        problems.add(Diagnostic.error(code, title, places.at(from, to)).help(help));
+        invalid = true;
+        problems.add(Diagnostic.error(code, title, textPositions.at(from, to)).help(help));
     }
 
     private Piece trimmed(int from, int to) {
@@ -100,8 +100,8 @@ final class HostPatternReader {
         return new Piece(begin, end);
     }
 
-    /** Empty pieces between commas mean nothing, as in {@code h1,h2,}. */
-    private List<Piece> atCommas() {
+    /** Splits at commas and ignores empty pieces, as in {@code h1,h2,}. */
+    private List<Piece> splitAtCommas() {
         List<Piece> pieces = new ArrayList<>();
         int from = 0;
         while (from <= text.length()) {
@@ -116,7 +116,7 @@ final class HostPatternReader {
         return pieces;
     }
 
-    private List<Piece> atColons() {
+    private List<Piece> splitAtColons() {
         Piece whole = trimmed(0, text.length());
         String inner = text.substring(whole.from(), whole.to());
         if (HostNameAndPort.isIpv6(inner)) {
@@ -129,12 +129,12 @@ final class HostPatternReader {
                     InventoryErrorCode.AMBIGUOUS_PATTERN,
                     whole.from(),
                     whole.to(),
-                    "`" + inner + "` looks like a host with a port, and a pattern has no port",
+                    "`" + inner + "` looks like a host with a port, but patterns cannot have ports",
                     "write `"
                             + split.name()
-                            + "`; or with a comma, if `"
+                            + "`; or, if `"
                             + split.port()
-                            + "` is a name: `"
+                            + "` is a name, separate it with a comma: `"
                             + split.name()
                             + ","
                             + split.port()
@@ -152,12 +152,12 @@ final class HostPatternReader {
                             InventoryErrorCode.AMBIGUOUS_PATTERN,
                             whole.from(),
                             whole.to(),
-                            "there is an empty part in `" + inner + "`",
+                            "empty part in `" + inner + "`",
                             inner.contains("::")
-                                    ? "if this is an IPv6 address, write a comma behind it: `"
+                                    ? "if this is an IPv6 address, add a comma after it: `"
                                             + inner
                                             + ",`"
-                                    : "take the `:` away that has nothing beside it");
+                                    : "remove the extra `:`");
                     return List.of();
                 }
                 pieces.add(piece);
@@ -192,30 +192,30 @@ final class HostPatternReader {
                     InventoryErrorCode.EMPTY_PATTERN,
                     piece.from(),
                     piece.to(),
-                    "there is no name behind `" + text.charAt(piece.from()) + "`",
-                    "write the name of a host or group right behind it");
+                    "missing name after `" + text.charAt(piece.from()) + "`",
+                    "put a host or group name directly after it");
             return Optional.empty();
         }
         if (name.startsWith("~")) {
             return regex(sign, name, from, piece, commas);
         }
-        if (!plain(name, from, piece, commas)) {
+        if (!validateName(name, from, piece, commas)) {
             return Optional.empty();
         }
         Matcher subscript = SUBSCRIPT.matcher(name);
         if (subscript.matches()) {
             return positions(subscript, from, piece)
                     .map(positions ->
-                            made(sign, subscript.group(1), Optional.of(positions), piece));
+                            createPart(sign, subscript.group(1), Optional.of(positions), piece));
         }
-        return positionLike(name, from, piece)
+        return rejectMalformedSubscript(name, from, piece)
                 ? Optional.empty()
-                : Optional.of(made(sign, name, Optional.empty(), piece));
+                : Optional.of(createPart(sign, name, Optional.empty(), piece));
     }
 
-    private Part made(Sign sign, String name, Optional<Positions> positions, Piece piece) {
+    private Part createPart(Sign sign, String name, Optional<Positions> positions, Piece piece) {
         Names names = NameGlob.isGlob(name) ? new Names.Like(name) : new Names.Exactly(name);
-        return new Part(sign, name, names, positions, places.at(piece.from(), piece.to()));
+        return new Part(sign, name, names, positions, textPositions.at(piece.from(), piece.to()));
     }
 
     private Optional<Part> regex(Sign sign, String name, int from, Piece piece, boolean commas) {
@@ -231,37 +231,37 @@ final class HostPatternReader {
                             name,
                             new Names.Matching(regex),
                             Optional.empty(),
-                            places.at(piece.from(), piece.to())));
+                            textPositions.at(piece.from(), piece.to())));
         } catch (PatternSyntaxException e) {
-            wrong = true;
+            invalid = true;
             int index = Math.clamp(e.getIndex(), 0, Math.max(0, regex.length() - 1));
             Diagnostic bad =
                     Diagnostic.error(
                                     InventoryErrorCode.BAD_REGEX,
-                                    "`" + name + "` is not a regular expression",
-                                    places.at(Math.min(from + 1 + index, piece.to()), piece.to()))
+                                    "`" + name + "` is not a valid regular expression",
+                                    textPositions.at(
+                                            Math.min(from + 1 + index, piece.to()), piece.to()))
                             .note(e.getDescription());
             boolean split = !commas && text.indexOf(':') >= 0;
             problems.add(
                     split
                             ? bad.help(
-                                    "`:` divides a pattern, inside an expression too; a pattern with a"
-                                            + " comma is divided only there: `~expression,`")
+                                    "`:` separates parts even inside a regular expression, unless the pattern contains a comma: `~expression,`")
                             : bad.help(
                                     "write `~` and a regular expression, such as `~web[0-9]+$`"));
             return Optional.empty();
         }
     }
 
-    /** Whether a name can be looked up: no blanks, no stray separators, brackets in pairs. */
-    private boolean plain(String name, int from, Piece piece, boolean commas) {
+    /** Checks that a name has no whitespace, stray separators or unmatched brackets. */
+    private boolean validateName(String name, int from, Piece piece, boolean commas) {
         if (name.chars().anyMatch(Character::isWhitespace)) {
             report(
                     InventoryErrorCode.AMBIGUOUS_PATTERN,
                     piece.from(),
                     piece.to(),
-                    "there is a blank in `" + name + "`",
-                    "divide names by commas: `" + name.strip().replaceAll("\\s+", ",") + "`");
+                    "unexpected whitespace in `" + name + "`",
+                    "separate names with commas: `" + name.strip().replaceAll("\\s+", ",") + "`");
             return false;
         }
         int open = name.indexOf('[');
@@ -271,8 +271,8 @@ final class HostPatternReader {
                     InventoryErrorCode.BAD_POSITION,
                     from + at,
                     from + at + 1,
-                    "a bracket without its other half",
-                    "write `name[0]`, `name[0:2]` or a set of characters such as `web[abc]`");
+                    "unmatched bracket",
+                    "write `name[0]`, `name[0:2]` or a character class such as `web[abc]`");
             return false;
         }
         boolean colon = withoutBrackets(name).indexOf(':') >= 0 && !HostNameAndPort.isIpv6(name);
@@ -281,14 +281,17 @@ final class HostPatternReader {
                     InventoryErrorCode.AMBIGUOUS_PATTERN,
                     piece.from(),
                     piece.to(),
-                    "`:` and `,` divide this pattern both",
+                    "the pattern mixes `:` and `,` as separators",
                     "use commas only: `" + text.strip().replace(':', ',') + "`");
             return false;
         }
         return true;
     }
 
-    /** Parts of an address around {@code *} and {@code ?}; only a comma can make it one part. */
+    /**
+     * Whether the name is an IPv6 address with wildcards. It stays one part only in a
+     * comma-separated pattern.
+     */
     private static boolean isIpv6Glob(String name) {
         return NameGlob.isGlob(name)
                 && name.chars()
@@ -310,15 +313,18 @@ final class HostPatternReader {
                     InventoryErrorCode.BAD_POSITION,
                     from + subscript.end(1),
                     piece.to(),
-                    "the positions run backwards",
-                    "write the smaller one first: `[" + last + ":" + first + "]`");
+                    "the subscript range is reversed",
+                    "put the smaller index first: `[" + last + ":" + first + "]`");
             return Optional.empty();
         }
         return Optional.of(new Positions(first, Optional.of(last), false));
     }
 
-    /** Brackets at the end that look like positions but would be a set of characters. */
-    private boolean positionLike(String name, int from, Piece piece) {
+    /**
+     * Reports trailing brackets that look like a subscript but would be parsed as a character
+     * class.
+     */
+    private boolean rejectMalformedSubscript(String name, int from, Piece piece) {
         Matcher brackets = BRACKETS.matcher(name);
         if (!brackets.matches()) {
             return false;
@@ -331,12 +337,12 @@ final class HostPatternReader {
                     InventoryErrorCode.BAD_POSITION,
                     at,
                     piece.to(),
-                    "`[" + inner + "]` may mean positions or characters",
-                    "for positions write `"
+                    "`[" + inner + "]` could be a subscript or a character class",
+                    "for a subscript write `"
                             + base
                             + "["
                             + inner.replace('-', ':')
-                            + "]`, for characters `~"
+                            + "]`, for a character class `~"
                             + base
                             + "["
                             + inner
@@ -348,11 +354,10 @@ final class HostPatternReader {
                     InventoryErrorCode.BAD_POSITION,
                     at,
                     piece.to(),
-                    "`[" + inner + "]` are not positions",
+                    "`[" + inner + "]` is not a valid subscript",
                     inner.startsWith(":") && inner.substring(1).matches("[0-9]+")
-                            ? "write the first one too: `" + base + "[0" + inner + "]`"
-                            : "write numbers from 0: `[0]`, `[0:2]`, `[1:]`, `[-1]`; a set of characters is"
-                                    + " written without `:`, such as `[abc]`");
+                            ? "add the start index: `" + base + "[0" + inner + "]`"
+                            : "use zero-based indexes: `[0]`, `[0:2]`, `[1:]`, `[-1]`; a character class has no `:`, as in `[abc]`");
             return true;
         }
         if (inner.isEmpty() || inner.matches("-?[0-9]+")) {
@@ -360,31 +365,36 @@ final class HostPatternReader {
                     InventoryErrorCode.BAD_POSITION,
                     at,
                     piece.to(),
-                    "`[" + inner + "]` is not a position",
-                    "write a number from 0, such as `[0]`");
+                    "`[" + inner + "]` is not a valid subscript",
+                    "use a zero-based index, such as `[0]`");
             return true;
         }
         return false;
     }
 
-    /** {@code 2001:*} is meant as an address, and would be everything. */
-    private void everything(List<Part> parts) {
+    /**
+     * Rejects a pattern such as {@code 2001:*}, which is meant as an address but would select every
+     * host.
+     */
+    private void rejectWildcardPart(List<Part> parts) {
         List<Part> added = parts.stream().filter(part -> part.sign() == Sign.ADD).toList();
         for (Part part : added) {
             if (added.size() > 1
                     && !part.text().isEmpty()
                     && part.text().matches("[*?]*\\*[*?]*")) {
-                wrong = true;
+                invalid = true;
                 problems.add(
                         Diagnostic.error(
                                         InventoryErrorCode.AMBIGUOUS_PATTERN,
-                                        "`" + part.text() + "` as one part selects every host",
+                                        "`"
+                                                + part.text()
+                                                + "` as a separate part selects every host",
                                         part.span())
-                                .note("`:` divides the parts of a pattern")
+                                .note("`:` separates the parts of a pattern")
                                 .help(
-                                        "to match IPv6 addresses write a comma behind the pattern: `"
+                                        "to match IPv6 addresses, add a comma after the pattern: `"
                                                 + text.strip()
-                                                + ",`; for every host write `all`"));
+                                                + ",`; to select every host, use `all`"));
             }
         }
     }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ranges in a host's name: {@code n[1:3]}, {@code n[01:10]} (zeros are kept), {@code n[0:20:5]}
- * (with a step), {@code n[a:f]}, several in one name. Both ends belong to the range.
+ * Expands ranges in a host name: {@code n[1:3]}, {@code n[01:10]} (zero-padded), {@code n[0:20:5]}
+ * (with a step) or {@code n[a:f]}. A name may have several ranges, and both bounds are inclusive.
  */
 final class HostRange {
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -16,15 +16,15 @@ final class HostRange {
     record Names(List<String> names) implements Expansion {}
 
     /**
-     * Not a range.
+     * An invalid range.
      *
-     * @param from where in the name the mistake begins
-     * @param to where it ends
+     * @param from the start offset of the error in the name
+     * @param to its end offset
      */
     record Wrong(InventoryErrorCode code, int from, int to, String title, String help)
             implements Expansion {}
 
-    /** One bracket: its place in the name and what it runs through. */
+    /** One bracketed range: its offsets in the name and its values. */
     private record Run(
             int from, int to, long begin, long end, long step, int width, boolean letters) {
         long size() {
@@ -54,11 +54,11 @@ final class HostRange {
     private HostRange() {}
 
     /**
-     * All names that a name with ranges stands for, the last range running fastest.
+     * Expands a name into all the names it denotes, with the last range varying fastest.
      *
-     * @param most how many names there may be
+     * @param maxNames the maximum number of names
      */
-    static Expansion expand(String name, int most) {
+    static Expansion expand(String name, int maxNames) {
         if (name.indexOf('[') < 0 && name.indexOf(']') < 0) {
             return new Names(List.of(name));
         }
@@ -66,14 +66,14 @@ final class HostRange {
             List<Run> runs = runs(name);
             long total = 1;
             for (Run run : runs) {
-                total = run.size() > most ? Long.MAX_VALUE : total * run.size();
-                if (total > most) {
+                total = run.size() > maxNames ? Long.MAX_VALUE : total * run.size();
+                if (total > maxNames) {
                     return new Wrong(
                             InventoryErrorCode.TOO_LARGE,
                             runs.getFirst().from(),
                             runs.getLast().to(),
-                            "a range of more than " + most + " hosts",
-                            "check the digits of the range");
+                            "the range expands to more than " + maxNames + " hosts",
+                            "check the bounds of the range");
                 }
             }
             List<String> names = new ArrayList<>((int) total);
@@ -121,7 +121,7 @@ final class HostRange {
                         open,
                         name.length(),
                         "this range has no closing bracket",
-                        "write `]` behind it");
+                        "add the closing `]`");
             }
             if (runs.size() == 8) {
                 throw new WrongRange(open, stray + 1, "more than eight ranges in one name", "");
@@ -152,14 +152,14 @@ final class HostRange {
         String last = bounds[1];
         if (last.isEmpty()) {
             throw new WrongRange(
-                    from, to, range + " has no end", "write the last number: `[" + first + ":9]`");
+                    from, to, range + " has no end", "add the upper bound: `[" + first + ":9]`");
         }
         long step = bounds.length == 2 ? 1 : number(bounds[2]);
         if (step < 1) {
             throw new WrongRange(
                     from,
                     to,
-                    "the step of " + range + " is not a whole number from 1",
+                    "the step of " + range + " is not a positive integer",
                     "write `[0:20:5]`");
         }
         boolean letters = first.length() == 1 && LETTERS.contains(first);
@@ -170,7 +170,7 @@ final class HostRange {
                 throw new WrongRange(
                         from,
                         to,
-                        range + " begins with a letter and does not end with one",
+                        range + " starts with a letter but does not end with one",
                         "write `[a:f]`");
             }
             return ordered(new Run(from, to, begin, end, step, 0, true), range);
@@ -189,8 +189,8 @@ final class HostRange {
             throw new WrongRange(
                     from,
                     to,
-                    "the ends of " + range + " have different numbers of digits",
-                    "with zeros in front, write both ends equally long: `[01:10]`");
+                    "the bounds of " + range + " have different numbers of digits",
+                    "zero-pad both bounds to the same width: `[01:10]`");
         }
         return ordered(new Run(from, to, begin, end, step, width, false), range);
     }
@@ -200,13 +200,13 @@ final class HostRange {
             throw new WrongRange(
                     run.from(),
                     run.to(),
-                    range + " runs backwards and names no host",
-                    "write the smaller end first");
+                    range + " is reversed and matches no hosts",
+                    "put the lower bound first");
         }
         return run;
     }
 
-    /** A number of up to 15 digits; -1 if it is none. */
+    /** Parses a number of up to 15 digits, or returns -1. */
     private static long number(String text) {
         boolean digits =
                 !text.isEmpty()

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Finds the hosts that a pattern means. */
+/** Selects the hosts that match a pattern. */
 final class HostSelector {
     /** Groups that every inventory has. */
-    private static final Set<String> ALWAYS = Set.of(HostGroup.ALL, HostGroup.UNGROUPED);
+    private static final Set<String> IMPLICIT_GROUPS = Set.of(HostGroup.ALL, HostGroup.UNGROUPED);
 
-    private static final int MOST_GROUPS = 10;
+    private static final int MAX_LISTED_GROUPS = 10;
     private static final String SHOW_GROUPS =
             "`rappel inventory -i INVENTORY --graph` shows the hosts of each group";
     private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1", "::1");
@@ -36,23 +36,21 @@ final class HostSelector {
 
     List<Host> select(HostPattern pattern, Optional<HostPattern> limit) {
         Set<Host> selected = hosts(pattern);
-        boolean before = !selected.isEmpty();
+        boolean matchedBeforeLimit = !selected.isEmpty();
         if (limit.isPresent()) {
             selected.retainAll(hosts(limit.get()));
         }
         if (selected.isEmpty() && unknown.isEmpty() && !failed) {
             problems.add(
-                    before
+                    matchedBeforeLimit
                             ? Diagnostic.error(
                                             InventoryErrorCode.NOTHING_SELECTED,
-                                            "the limit leaves none of the hosts of `"
-                                                    + pattern
-                                                    + "`",
+                                            "the limit excludes all hosts of `" + pattern + "`",
                                             limit.orElse(pattern).parts().getFirst().span())
                                     .help(SHOW_GROUPS)
                             : Diagnostic.error(
                                             InventoryErrorCode.NOTHING_SELECTED,
-                                            "`" + pattern + "` selects no host",
+                                            "`" + pattern + "` matches no hosts",
                                             pattern.parts().getFirst().span())
                                     .help(SHOW_GROUPS));
         }
@@ -102,7 +100,7 @@ final class HostSelector {
             unknown.add(unknown(part));
         }
         List<Host> all = List.copyOf(found);
-        return part.positions().map(positions -> cut(all, positions, part)).orElse(all);
+        return part.positions().map(positions -> applySubscript(all, positions, part)).orElse(all);
     }
 
     private boolean exactly(String name, Set<Host> found) {
@@ -137,12 +135,12 @@ final class HostSelector {
                                     InventoryErrorCode.BAD_REGEX,
                                     "`" + part.text() + "` takes too long to match",
                                     part.span())
-                            .help("avoid repetitions inside repetitions, such as `(a+)+`"));
+                            .help("avoid nested quantifiers, such as `(a+)+`"));
             return true;
         }
     }
 
-    private List<Host> cut(List<Host> hosts, Positions positions, Part part) {
+    private List<Host> applySubscript(List<Host> hosts, Positions positions, Part part) {
         if (hosts.isEmpty()) {
             return hosts;
         }
@@ -155,14 +153,13 @@ final class HostSelector {
                             + "` has "
                             + hosts.size()
                             + (hosts.size() == 1 ? " host" : " hosts")
-                            + ", and none at position "
+                            + ", so there is no index "
                             + positions.first();
             problems.add(
                     positions.one()
                             ? Diagnostic.error(InventoryErrorCode.BAD_POSITION, title, part.span())
                                     .help(
-                                            "positions count from 0, or from -1 backwards; for characters at"
-                                                    + " the end of a name write `~"
+                                            "indexes start at 0, or at -1 from the end; to match the last character of a name, write `~"
                                                     + part.text()
                                                     + "["
                                                     + positions.first()
@@ -176,35 +173,34 @@ final class HostSelector {
     }
 
     private Diagnostic unknown(Part part) {
-        Diagnostic nothing =
+        Diagnostic diagnostic =
                 Diagnostic.warning(
                         InventoryErrorCode.UNKNOWN_NAME,
                         part.names() instanceof Names.Exactly
-                                ? "there is no host and no group `" + part.text() + "`"
-                                : "no host and no group matches `" + part.text() + "`",
+                                ? "unknown host or group `" + part.text() + "`"
+                                : "no host or group matches `" + part.text() + "`",
                         part.span());
         if (!(part.names() instanceof Names.Exactly(String name))) {
-            return nothing;
+            return diagnostic;
         }
         if (LOCAL.contains(name)) {
-            return nothing.help(
-                    "the machine that this runs on is not a host by itself: name it in the inventory");
+            return diagnostic.help("there is no implicit localhost: add it to the inventory");
         }
         List<String> known = new ArrayList<>(inventory.groupNames());
         known.addAll(inventory.hostNames());
         List<String> close =
                 suggestions.closest(name, known).stream()
-                        .filter(one -> !isNumbered(name, one))
+                        .filter(suggestion -> !isNumbered(name, suggestion))
                         .toList();
-        for (String one : close) {
-            nothing = nothing.help("did you mean `" + one + "`?");
+        for (String suggestion : close) {
+            diagnostic = diagnostic.help("did you mean `" + suggestion + "`?");
         }
-        return close.isEmpty() ? withGroups(nothing, name) : nothing;
+        return close.isEmpty() ? withGroups(diagnostic, name) : diagnostic;
     }
 
     /**
-     * Whether a host is named like a group with a number: {@code web} means the group, not its host
-     * {@code web1}.
+     * Whether the host is the name plus a number. Someone who writes {@code web} means a group, so
+     * {@code web1} is not suggested.
      */
     private boolean isNumbered(String name, String host) {
         return !inventory.groupNames().contains(host)
@@ -212,18 +208,19 @@ final class HostSelector {
                 && host.substring(name.length()).matches("[-_]?[0-9]+.*");
     }
 
-    /** Adds help for playbooks that expect another name for a group than the inventory has. */
-    private Diagnostic withGroups(Diagnostic nothing, String name) {
+    /** Adds help for the case that a playbook and the inventory use different names for a group. */
+    private Diagnostic withGroups(Diagnostic diagnostic, String name) {
         List<String> groups =
-                inventory.groupNames().stream().filter(g -> !ALWAYS.contains(g)).toList();
-        return groups.isEmpty() || groups.size() > MOST_GROUPS || name.contains(":")
-                ? nothing
-                : nothing.note("the inventory's groups are " + String.join(", ", groups))
+                inventory.groupNames().stream().filter(g -> !IMPLICIT_GROUPS.contains(g)).toList();
+        return groups.isEmpty() || groups.size() > MAX_LISTED_GROUPS || name.contains(":")
+                ? diagnostic
+                : diagnostic
+                        .note("the inventory's groups are " + String.join(", ", groups))
                         .help(
-                                "to give a group this name too, write a second inventory with `["
+                                "to add this name as an alias, create a second inventory with `["
                                         + name
-                                        + ":children]` and below it the group's name, such as `"
+                                        + ":children]` followed by an existing group, such as `"
                                         + groups.getFirst()
-                                        + "`, and add it with another `-i`");
+                                        + "`, and pass it with another `-i`");
     }
 }

@@ -14,22 +14,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The {@code ansible.cfg} of the working folder. It is not read; where it says how hosts are
- * reached and the inventory does not, whoever comes from Ansible would look for the reason
- * elsewhere.
+ * Warns about connection settings in the working directory's {@code ansible.cfg}, which Rappel
+ * ignores. Without a warning, an Ansible user would not know why a connection fails.
  */
 final class IgnoredAnsibleConfig {
     private static final String NAME = "ansible.cfg";
     private static final Pattern SETTING = Pattern.compile("(\\w+)\\s*=\\s*(.*?)\\s*");
 
-    /** The variables that say the same in an inventory, the one to write first. */
+    /** The inventory variables equivalent to each setting, with the recommended one first. */
     private static final Map<String, List<String>> VARIABLES =
             Map.of(
                     "host_key_checking",
                             List.of(
                                     "ansible_host_key_checking",
                                     "ansible_ssh_host_key_checking",
-                                    // Whoever has these says it there, most of the time.
+                                    // An inventory that sets these usually configures host key
+                                    // checking there.
                                     "ansible_ssh_common_args",
                                     "ansible_ssh_args",
                                     "ansible_ssh_extra_args"),
@@ -43,8 +43,11 @@ final class IgnoredAnsibleConfig {
                                     "ansible_ssh_args",
                                     "ansible_ssh_extra_args"));
 
-    /** Most have only words about shared connections, which change nothing here. */
-    private static final Pattern DECIDES =
+    /**
+     * Matches the relevant {@code ssh_args}. Most only configure connection sharing, which does not
+     * matter here.
+     */
+    private static final Pattern RELEVANT_SSH_ARGS =
             Pattern.compile("(^|\\s)-[FJilpb]|Proxy|Identity|KnownHosts|HostKey|User|Port");
 
     private static final Pattern OFF =
@@ -56,9 +59,9 @@ final class IgnoredAnsibleConfig {
 
     private IgnoredAnsibleConfig() {}
 
-    static IgnoredAnsibleConfig in(Path folder) {
+    static IgnoredAnsibleConfig in(Path directory) {
         IgnoredAnsibleConfig config = new IgnoredAnsibleConfig();
-        Path file = folder.resolve(NAME);
+        Path file = directory.resolve(NAME);
         if (Files.isRegularFile(file)) {
             new SourceTextReader().read(file, new DiagnosticCollector()).ifPresent(config::read);
         }
@@ -71,7 +74,7 @@ final class IgnoredAnsibleConfig {
             if (line.matches()
                     && VARIABLES.containsKey(line.group(1))
                     && !line.group(2).isEmpty()
-                    && decides(line.group(1), line.group(2))) {
+                    && affectsConnections(line.group(1), line.group(2))) {
                 int start = source.lineStart(number);
                 settings.add(
                         new Setting(
@@ -82,16 +85,16 @@ final class IgnoredAnsibleConfig {
         }
     }
 
-    /** Whether the setting changes how hosts are reached. */
-    private static boolean decides(String name, String value) {
+    /** Whether the setting affects connections. */
+    private static boolean affectsConnections(String name, String value) {
         return switch (name) {
-            case "ssh_args" -> DECIDES.matcher(value).find();
+            case "ssh_args" -> RELEVANT_SSH_ARGS.matcher(value).find();
             case "host_key_checking" -> OFF.matcher(value).matches();
             default -> true;
         };
     }
 
-    /** Adds a warning for each setting that a host has from nowhere else. */
+    /** Adds a warning for each setting that the host's variables do not cover. */
     void check(VariableLayers vars, DiagnosticCollector problems) {
         for (Setting setting : settings) {
             List<String> variables = VARIABLES.getOrDefault(setting.name, List.of());
@@ -102,11 +105,11 @@ final class IgnoredAnsibleConfig {
                                         "`" + setting.name + "` in " + NAME + " has no effect",
                                         setting.place)
                                 .help(
-                                        "write `"
+                                        "set `"
                                                 + variables.getFirst()
                                                 + "="
                                                 + setting.value
-                                                + "` below `[all:vars]` in the inventory"));
+                                                + "` under `[all:vars]` in the inventory"));
             }
         }
     }

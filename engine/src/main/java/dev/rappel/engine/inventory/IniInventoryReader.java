@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Ansible's INI inventories: hosts first or under {@code [group]}, groups under {@code
- * [group:children]}, variables under {@code [group:vars]}.
+ * Reads Ansible's INI inventory format: hosts at the top or under {@code [group]}, child groups
+ * under {@code [group:children]} and variables under {@code [group:vars]}.
  */
 final class IniInventoryReader {
     private static final Pattern SECTION =
@@ -28,11 +28,11 @@ final class IniInventoryReader {
         HOSTS,
         CHILDREN,
         VARS,
-        /** Under a section that is wrong: what stands there would only give more errors. */
+        /** Inside an invalid section, whose lines would only cause follow-on errors. */
         SKIP
     }
 
-    /** A group that was named as a child, or has variables, and is not defined so far. */
+    /** A group that is referenced as a child or given variables, but not yet defined. */
     private record Pending(State state, SourceSpan place, List<DraftGroup> parents) {}
 
     private final SourceText source;
@@ -125,12 +125,12 @@ final class IniInventoryReader {
             Diagnostic unknown =
                     Diagnostic.error(
                             InventoryErrorCode.BAD_SECTION,
-                            "there is no kind of section called `" + kind + "`",
+                            "unknown section type `" + kind + "`",
                             bad);
             problems.add(
                     isDigits(kind)
                             ? unknown.help(
-                                    "a host's name with a port stands without brackets: `"
+                                    "write a host with a port without brackets: `"
                                             + name
                                             + ":"
                                             + kind
@@ -159,7 +159,10 @@ final class IniInventoryReader {
         }
     }
 
-    /** A child becomes one where its own section begins, which gives the order of the children. */
+    /**
+     * Links a child to its parents when its own section starts, which determines the order of
+     * children.
+     */
     private void attach(String child, Pending waiting) {
         pending.remove(child);
         for (DraftGroup parent : waiting.parents()) {
@@ -177,18 +180,18 @@ final class IniInventoryReader {
         Diagnostic bad =
                 Diagnostic.error(
                         InventoryErrorCode.BAD_SECTION,
-                        "`" + line.text() + "` is not the name of a section",
+                        "`" + line.text() + "` is not a valid section header",
                         line);
         problems.add(
                 HostNameAndPort.isIpv6(inner)
-                        ? bad.note("a line in brackets begins a section")
+                        ? bad.note("a line in brackets starts a section")
                                 .help(
                                         "write the address without brackets: `"
                                                 + inner
-                                                + "`; brackets are for a port: `["
+                                                + "`; brackets are only needed with a port: `["
                                                 + inner
                                                 + "]:22`")
-                        : bad.note("there can be no blanks in it, and one `:` at most")
+                        : bad.note("a header cannot contain spaces or more than one `:`")
                                 .help("write `[group]`, `[group:children]` or `[group:vars]`"));
     }
 
@@ -200,16 +203,14 @@ final class IniInventoryReader {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.BAD_HOST_LINE,
-                                    quote
-                                            ? "this quote is never closed"
-                                            : "there is nothing behind this backslash",
+                                    quote ? "unclosed quote" : "trailing backslash",
                                     split.unclosed().get())
-                            .note("a host's line is split like a line of a shell, and ends with it")
+                            .note(
+                                    "a host line is split by shell rules and cannot continue on the next line")
                             .help(
                                     quote
-                                            ? "close the quote on the same line, or write a backslash"
-                                                    + " before it"
-                                            : "take it away, or write two of them"));
+                                            ? "close the quote on the same line, or escape it with a backslash"
+                                            : "remove it, or escape it with a second backslash"));
             return;
         }
         HostLineSplitter.Word name = split.words().getFirst();
@@ -226,7 +227,7 @@ final class IniInventoryReader {
         }
     }
 
-    /** Once is enough: it looks at the whole file. */
+    /** Masks passwords in the whole file, at most once. */
     private void hideLines() {
         if (!hidden) {
             hidden = true;
@@ -254,34 +255,42 @@ final class IniInventoryReader {
         problems.add(
                 Diagnostic.warning(
                                 InventoryErrorCode.HASH_IN_VALUE,
-                                "what follows `#` is a comment and not part of the value",
+                                "`#` starts a comment, so the rest is not part of the value",
                                 cut)
-                        .note(secret ? "the secret ends before it" : "the value is `" + value + "`")
+                        .note(
+                                secret
+                                        ? "the secret ends before the `#`"
+                                        : "the value is `" + value + "`")
                         .help(
-                                "quote it to keep it: `name=\"a#b\"`; or write a blank before the comment"));
+                                "quote the value to keep it (`name=\"a#b\"`), or put a space before the comment"));
     }
 
-    /** One mistake for the rest of the line: what follows is most likely part of it. */
+    /**
+     * Reports one error for the rest of the line, since later words probably belong to the same
+     * mistake.
+     */
     private void badWord(HostLineSplitter split, HostLineSplitter.Word word, SourceSpan line) {
         List<HostLineSplitter.Word> words = split.words();
         int next = words.indexOf(word) + 1;
-        boolean blanks =
+        boolean spaceAroundEquals =
                 word.text().startsWith("=")
                         || (next < words.size() && words.get(next).text().startsWith("="));
         String help;
-        if (blanks) {
-            help = "write no blanks around `=`";
+        if (spaceAroundEquals) {
+            help = "remove the spaces around `=`";
         } else if (word.text().startsWith(";")) {
-            help = "`;` begins a comment only at the beginning of a line: write `#`";
+            help = "`;` starts a comment only at the beginning of a line; use `#`";
         } else {
-            help = "write one host a line, and quote values with blanks: `name=\"two words\"`";
+            help =
+                    "write one host per line, and quote values that contain spaces: `name=\"two words\"`";
         }
-        HostLineSplitter.Word last = blanks && next < words.size() ? words.getLast() : word;
+        HostLineSplitter.Word last =
+                spaceAroundEquals && next < words.size() ? words.getLast() : word;
         hideLines();
         problems.add(
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_HOST_LINE,
-                                "expected `name=value` behind the host",
+                                "expected `name=value` after the host",
                                 line.source().span(word.span().start(), last.span().end()))
                         .help(help));
     }
@@ -297,7 +306,9 @@ final class IniInventoryReader {
             problems.add(
                     Diagnostic.warning(
                                     InventoryErrorCode.SET_TWICE,
-                                    "`" + name + "` is set twice on this line; the last one counts",
+                                    "`"
+                                            + name
+                                            + "` is set twice on this line; the last value is used",
                                     place)
                             .related(first, "first set here")
                             .help("remove one of them"));
@@ -308,7 +319,7 @@ final class IniInventoryReader {
     }
 
     private InventoryVariable variable(
-            String name, String value, SourceSpan namePlace, SourceSpan valuePlace) {
+            String name, String value, SourceSpan nameSpan, SourceSpan valueSpan) {
         boolean broken =
                 (value.startsWith("[")
                                 && value.endsWith("]")
@@ -321,13 +332,13 @@ final class IniInventoryReader {
                 PythonLiteral.literal(value)
                         .orElseGet(() -> {
                             if (broken && !SecretConnectionVariables.contains(name)) {
-                                problems.add(brokenLiteral(value, valuePlace));
+                                problems.add(brokenLiteral(value, valueSpan));
                             }
                             return new Value.Text(value);
                         });
-        VariableNameCheck.check(name, namePlace, problems);
-        SecretConnectionVariables.hide(name, valuePlace);
-        return new InventoryVariable(name, SecretConnectionVariables.guard(name, read), namePlace);
+        VariableNameCheck.check(name, nameSpan, problems);
+        SecretConnectionVariables.hide(name, valueSpan);
+        return new InventoryVariable(name, SecretConnectionVariables.guard(name, read), nameSpan);
     }
 
     private static Diagnostic brokenLiteral(String value, SourceSpan place) {
@@ -335,29 +346,23 @@ final class IniInventoryReader {
                         InventoryErrorCode.BROKEN_LITERAL,
                         "this looks like a "
                                 + (value.startsWith("[") ? "list" : "mapping")
-                                + " but is read as text",
+                                + " but is read as a string",
                         place)
                 .note(
-                        "values follow Python's rules: text inside needs quotes, and it is `True`,"
-                                + " `False` and `None`")
+                        "values are Python literals: quote nested strings, and use `True`, `False` and `None`")
                 .help(
-                        "write `['a', 1, True]` or `{'key': 'value'}`; on a host's line with double"
-                                + " quotes around the whole");
+                        "write `['a', 1, True]` or `{'key': 'value'}`; on a host line, wrap the whole value in double quotes");
     }
 
     private void child(SourceSpan line) {
         Matcher match = GROUP.matcher(line.text());
         if (!match.matches()) {
             problems.add(
-                    Diagnostic.error(
-                                    InventoryErrorCode.BAD_SECTION,
-                                    "expected the name of a group",
-                                    line)
+                    Diagnostic.error(InventoryErrorCode.BAD_SECTION, "expected a group name", line)
                             .help(
                                     "under `["
                                             + group.name
-                                            + ":children]` stands one group a line,"
-                                            + " without variables"));
+                                            + ":children]`, list one group per line, without variables"));
             return;
         }
         String child = match.group(1);
@@ -382,11 +387,11 @@ final class IniInventoryReader {
                                     InventoryErrorCode.BAD_VARIABLE_LINE,
                                     "expected `name = value`",
                                     line)
-                            .note("this line stands under `[" + group.name + ":vars]`")
+                            .note("this line is in section `[" + group.name + ":vars]`")
                             .help(
                                     text.contains(":")
-                                            ? "write `=` and not `:` between a name and its value"
-                                            : "hosts stand under `[" + group.name + "]`"));
+                                            ? "use `=`, not `:`, between a name and its value"
+                                            : "hosts belong under `[" + group.name + "]`"));
             return;
         }
         String rest = text.substring(equals + 1);
@@ -402,9 +407,9 @@ final class IniInventoryReader {
                                     InventoryErrorCode.HASH_IN_VALUE,
                                     "this `#` is part of the value",
                                     place.part(value.indexOf(" #") + 1, value.length()))
-                            .note("under `:vars` a comment stands on a line of its own")
+                            .note("in a `:vars` section, a comment must be on its own line")
                             .help(
-                                    "move the comment to a line above; or quote the value to keep the `#`"));
+                                    "move the comment to its own line, or quote the value to keep the `#`"));
         }
         draft.set(group, variable);
     }

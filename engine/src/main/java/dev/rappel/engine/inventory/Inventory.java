@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * All hosts and groups with their variables. Immutable.
  *
- * <p>Variables come in Ansible's order of precedence, the weakest first: the group {@code all} as
- * the inventory has it, then the other groups by depth, priority and name; {@code group_vars} of
- * {@code all} beside the inventory and beside the playbook; {@code group_vars} of the other groups,
- * likewise; the host as the inventory has it; {@code host_vars} beside the inventory and beside the
- * playbook; last what the engine itself sets. So every file of {@code group_vars} beats every group
- * variable inside the inventory, whatever its priority.
+ * <p>Variables follow Ansible's precedence, from lowest to highest: inventory variables of the
+ * group {@code all}; those of the other groups by depth, priority and name; {@code group_vars} of
+ * {@code all}; {@code group_vars} of the other groups; inventory variables of the host; {@code
+ * host_vars}; built-in variables. At each level, files next to the playbook override files next to
+ * the inventory. Any {@code group_vars} file therefore overrides any group variable in the
+ * inventory itself, regardless of priority.
  */
 public final class Inventory {
     /** The groups and hosts without their variables. */
@@ -44,7 +44,7 @@ public final class Inventory {
     private final List<GroupAndHostVarsReader.Found> besideInventory;
     private final List<GroupAndHostVarsReader.Found> besidePlaybook;
 
-    /** Made when it is first asked for; each host's connection variables may ask. */
+    /** Computed lazily and cached, since every host's connection variables may refer to it. */
     private volatile Value.@Nullable Fields groupsValue;
 
     Inventory(
@@ -60,7 +60,7 @@ public final class Inventory {
         this.besidePlaybook = List.copyOf(besidePlaybook);
     }
 
-    static Inventory of(InventoryDraft draft, List<GroupAndHostVarsReader> folders) {
+    static Inventory of(InventoryDraft draft, List<GroupAndHostVarsReader> varsReaders) {
         Members members = GroupHierarchyBuilder.of(draft);
         Map<String, VariableLayers.Layer> groupVars = new LinkedHashMap<>();
         draft.groups
@@ -79,7 +79,7 @@ public final class Inventory {
                                 new VariableOrigin(VariableOrigin.Kind.HOST, h.name),
                                 h.variables));
         List<GroupAndHostVarsReader.Found> files = new ArrayList<>();
-        folders.forEach(folder -> files.add(folder.read(members, files, draft.problems)));
+        varsReaders.forEach(directory -> files.add(directory.read(members, files, draft.problems)));
         return new Inventory(members, groupVars, hostVars, files, List.of());
     }
 
@@ -93,21 +93,21 @@ public final class Inventory {
     }
 
     /**
-     * This inventory with the variables from {@code group_vars/} and {@code host_vars/} in the
-     * folder of a playbook, which beat those beside the inventory.
+     * Returns this inventory plus {@code group_vars/} and {@code host_vars/} from a playbook's
+     * directory, which override those next to the inventory.
      */
-    public Inventory besidePlaybook(Path folder, DiagnosticCollector problems) {
+    public Inventory besidePlaybook(Path directory, DiagnosticCollector problems) {
         GroupAndHostVarsReader.Found files =
-                new GroupAndHostVarsReader(folder).read(members, besideInventory, problems);
+                new GroupAndHostVarsReader(directory).read(members, besideInventory, problems);
         return new Inventory(members, groupVars, hostVars, besideInventory, List.of(files));
     }
 
-    /** All hosts, in the order in which the files name them. */
+    /** Returns all hosts in declaration order. */
     public Collection<Host> hosts() {
         return members.hosts().values();
     }
 
-    /** All groups, {@code all} and {@code ungrouped} first, then as the files name them. */
+    /** Returns {@code all} and {@code ungrouped}, then the other groups in declaration order. */
     public Collection<HostGroup> groups() {
         return members.groups().values();
     }
@@ -128,7 +128,7 @@ public final class Inventory {
         return members.groups().keySet();
     }
 
-    /** All hosts of a group and of the groups in it: its own first, then level by level. */
+    /** Returns the hosts of a group and its descendants, breadth first. */
     public List<Host> hostsOf(HostGroup group) {
         SequencedSet<String> names = new LinkedHashSet<>();
         Set<String> seen = new LinkedHashSet<>();
@@ -164,7 +164,7 @@ public final class Inventory {
         return VariableLayers.of(layers);
     }
 
-    /** The variables that a group itself gives its hosts. */
+    /** Returns the variables defined directly on a group. */
     public VariableLayers vars(HostGroup group) {
         List<VariableLayers.Layer> layers = new ArrayList<>();
         add(layers, groupVars, group.name());
@@ -184,23 +184,23 @@ public final class Inventory {
     }
 
     private static VariableLayers.Layer builtIn(Host host) {
-        SourceSpan place = host.declared();
+        SourceSpan span = host.declared();
         boolean address =
                 HostNameAndPort.isIpv4(host.name()) || HostNameAndPort.isIpv6(host.name());
         int dot = host.name().indexOf('.');
-        String brief = address || dot < 0 ? host.name() : host.name().substring(0, dot);
+        String shortName = address || dot < 0 ? host.name() : host.name().substring(0, dot);
         List<Value> groups = host.groups().stream().sorted().<Value>map(Value.Text::new).toList();
         return VariableLayers.Layer.of(
                 new VariableOrigin(VariableOrigin.Kind.BUILT_IN, ""),
                 List.of(
                         new InventoryVariable(
-                                "inventory_hostname", new Value.Text(host.name()), place),
+                                "inventory_hostname", new Value.Text(host.name()), span),
                         new InventoryVariable(
-                                "inventory_hostname_short", new Value.Text(brief), place),
-                        new InventoryVariable("group_names", new Value.Items(groups), place)));
+                                "inventory_hostname_short", new Value.Text(shortName), span),
+                        new InventoryVariable("group_names", new Value.Items(groups), span)));
     }
 
-    /** The built-in variable {@code groups}: the names of the hosts of every group. */
+    /** Returns the built-in variable {@code groups}, which maps each group to its host names. */
     public Value.Fields groupsValue() {
         Value.Fields known = groupsValue;
         if (known != null) {
@@ -212,8 +212,8 @@ public final class Inventory {
                     hostsOf(group).stream().<Value>map(h -> new Value.Text(h.name())).toList();
             groups.put(group.name(), new Value.Items(names));
         }
-        Value.Fields made = new Value.Fields(groups);
-        groupsValue = made;
-        return made;
+        Value.Fields computed = new Value.Fields(groups);
+        groupsValue = computed;
+        return computed;
     }
 }

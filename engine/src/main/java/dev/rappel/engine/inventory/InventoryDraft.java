@@ -15,11 +15,11 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An inventory while its files are read, one after the other: a later file adds to what the earlier
- * ones said, and its variables win. {@link GroupHierarchyBuilder} makes the inventory from it.
+ * A mutable inventory that accumulates its files in order: later files add to earlier ones and
+ * override their variables. {@link GroupHierarchyBuilder} builds the final hierarchy from it.
  */
 final class InventoryDraft {
-    /** More hosts than this are a mistake in a range. */
+    /** More hosts than this indicate a mistyped range. */
     static final int MOST_HOSTS = 100_000;
 
     static final class DraftGroup {
@@ -53,10 +53,10 @@ final class InventoryDraft {
     final DiagnosticCollector problems;
     final NameSuggestions names = new NameSuggestions();
     final UndefinedGroups undefined = new UndefinedGroups();
-    private boolean full;
+    private boolean limitReported;
 
-    /** The number of hosts, groups and variables that the files gave so far. */
-    private int said;
+    /** The number of host and group entries read so far. */
+    private int entryCount;
 
     InventoryDraft(DiagnosticCollector problems) {
         this.problems = problems;
@@ -67,38 +67,38 @@ final class InventoryDraft {
         }
     }
 
-    /** A group that there is. */
+    /** Returns a group that is known to exist. */
     DraftGroup known(String name) {
         return Objects.requireNonNull(groups.get(name), name);
     }
 
     int said() {
-        return said;
+        return entryCount;
     }
 
     boolean hasGroup(String name) {
         return groups.containsKey(name);
     }
 
-    /** Whether a file defined the group, and not only gave it variables. */
+    /** Whether a file defined the group, as opposed to only setting variables on it. */
     boolean defines(String name) {
         DraftGroup group = groups.get(name);
         return group != null && group.defined;
     }
 
-    /** The group of that name, which this place defines. */
-    DraftGroup group(String name, SourceSpan place) {
-        DraftGroup group = mentioned(name, place);
+    /** Returns the named group, creating it if necessary, and marks it as defined. */
+    DraftGroup group(String name, SourceSpan span) {
+        DraftGroup group = mentioned(name, span);
         group.defined = true;
         return group;
     }
 
-    /** The group of that name, made if there is none yet, which this place does not define. */
-    DraftGroup mentioned(String name, SourceSpan place) {
-        said++;
+    /** Returns the named group, creating it if necessary, without marking it as defined. */
+    DraftGroup mentioned(String name, SourceSpan span) {
+        entryCount++;
         DraftGroup group = groups.get(name);
         if (group == null) {
-            group = new DraftGroup(name, place);
+            group = new DraftGroup(name, span);
             groups.put(name, group);
             if (name.isEmpty()
                     || name.startsWith("!")
@@ -108,68 +108,68 @@ final class InventoryDraft {
                 problems.add(
                         Diagnostic.error(
                                         InventoryErrorCode.BAD_GROUP_NAME,
-                                        "`" + name + "` cannot be the name of a group",
-                                        place)
-                                .note(
-                                        "in a host pattern these characters have a meaning of"
-                                                + " their own")
+                                        "`" + name + "` is not a valid group name",
+                                        span)
+                                .note("it contains characters that are special in host patterns")
                                 .help("use letters, digits, `_`, `-` and `.`"));
             }
         }
         return group;
     }
 
-    void child(DraftGroup parent, String child, SourceSpan place) {
+    void child(DraftGroup parent, String child, SourceSpan span) {
         if (child.equals(HostGroup.ALL)) {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.GROUP_CIRCLE,
-                                    "`all` holds every group and cannot be in `"
+                                    "`all` contains every group and cannot be a child of `"
                                             + parent.name
                                             + "`",
-                                    place)
+                                    span)
                             .help("remove it here"));
         } else if (child.equals(parent.name)) {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.GROUP_CIRCLE,
                                     "group `" + child + "` is its own child",
-                                    place)
+                                    span)
                             .help("remove it here"));
         } else {
-            parent.children.putIfAbsent(child, place);
+            parent.children.putIfAbsent(child, span);
         }
     }
 
-    /** The names that one entry of an inventory stands for, checked; what is wrong is reported. */
-    List<DraftHost> hosts(String written, TextPositions places, DraftGroup group) {
-        said++;
+    /**
+     * Expands and validates one host entry, and adds its hosts to the group. Errors are reported.
+     */
+    List<DraftHost> hosts(String written, TextPositions positions, DraftGroup group) {
+        entryCount++;
         HostNameAndPort split = HostNameAndPort.split(written);
-        SourceSpan all = places.at(0, written.length());
+        SourceSpan all = positions.at(0, written.length());
         List<String> names =
                 switch (HostRange.expand(split.name(), MOST_HOSTS)) {
                     case HostRange.Names found -> found.names();
-                    case HostRange.Wrong wrong -> {
+                    case HostRange.Wrong invalid -> {
                         Diagnostic bad =
                                 Diagnostic.error(
-                                        wrong.code(),
-                                        wrong.title(),
-                                        places.at(
-                                                split.from() + wrong.from(),
-                                                split.from() + wrong.to()));
-                        problems.add(wrong.help().isEmpty() ? bad : bad.help(wrong.help()));
+                                        invalid.code(),
+                                        invalid.title(),
+                                        positions.at(
+                                                split.from() + invalid.from(),
+                                                split.from() + invalid.to()));
+                        problems.add(invalid.help().isEmpty() ? bad : bad.help(invalid.help()));
                         yield List.of();
                     }
                 };
         if (names.isEmpty()) {
             return List.of();
         }
-        Optional<String> objection = HostNameAndPort.objection(names.getFirst());
-        if (objection.isPresent()) {
-            problems.add(badName(split.name(), objection.get(), all));
+        Optional<String> reason = HostNameAndPort.objection(names.getFirst());
+        if (reason.isPresent()) {
+            problems.add(badName(split.name(), reason.get(), all));
             return List.of();
         }
-        Optional<InventoryVariable> port = port(split, places, written);
+        Optional<InventoryVariable> port = port(split, positions, written);
         List<DraftHost> found = new ArrayList<>(names.size());
         for (String name : names) {
             DraftHost host = hosts.get(name);
@@ -178,10 +178,10 @@ final class InventoryDraft {
                     tooMany(all);
                     return found;
                 }
-                DraftHost made = new DraftHost(name, all);
-                port.ifPresent(variable -> made.variables.put(variable.name(), variable));
-                hosts.put(name, made);
-                host = made;
+                DraftHost created = new DraftHost(name, all);
+                port.ifPresent(variable -> created.variables.put(variable.name(), variable));
+                hosts.put(name, created);
+                host = created;
             } else if (port.isPresent()) {
                 portIgnored(host, port.get());
             }
@@ -191,58 +191,57 @@ final class InventoryDraft {
         return found;
     }
 
-    private void tooMany(SourceSpan place) {
-        if (!full) {
-            full = true;
+    private void tooMany(SourceSpan span) {
+        if (!limitReported) {
+            limitReported = true;
             problems.add(
                     Diagnostic.error(
                             InventoryErrorCode.TOO_LARGE,
-                            "an inventory of more than " + MOST_HOSTS + " hosts",
-                            place));
+                            "the inventory has more than " + MOST_HOSTS + " hosts",
+                            span));
         }
     }
 
-    private static Diagnostic badName(String name, String objection, SourceSpan place) {
+    private static Diagnostic badName(String name, String reason, SourceSpan span) {
         Diagnostic bad =
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_HOST_NAME,
-                                "`" + name + "` cannot be the name of a host",
-                                place)
-                        .note(objection);
+                                "`" + name + "` is not a valid host name",
+                                span)
+                        .note(reason);
         if (name.equals("---")) {
-            return bad.help("this looks like YAML: give the file a name that ends with `.yml`");
+            return bad.help("this looks like YAML: give the file a `.yml` extension");
         }
         if (name.contains("=") && !name.startsWith("-")) {
             return bad.help(
-                    "a variable of a group stands under `[group:vars]`; on a host's line the"
-                            + " host's name comes first");
+                    "group variables belong under `[group:vars]`; a host line starts with the host name");
         }
         if (name.contains("@")) {
-            return bad.help("write the user as a variable: `ansible_user=name`");
+            return bad.help("set the user with a variable: `ansible_user=name`");
         }
         if (name.endsWith(":")) {
-            return bad.help("write the port behind the `:`, or leave it out");
+            return bad.help("add a port after the `:`, or remove the colon");
         }
         return bad;
     }
 
     private Optional<InventoryVariable> port(
-            HostNameAndPort split, TextPositions places, String written) {
+            HostNameAndPort split, TextPositions positions, String written) {
         if (split.port().isEmpty()) {
             return Optional.empty();
         }
-        SourceSpan place = places.at(written.length() - split.port().length(), written.length());
+        SourceSpan span = positions.at(written.length() - split.port().length(), written.length());
         if (split.portNumber().isEmpty()) {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.BAD_PORT,
                                     "`" + split.port() + "` is not a port",
-                                    place)
+                                    span)
                             .help("a port is a number from 1 to 65535"));
             return Optional.empty();
         }
         Value number = new Value.Whole(split.portNumber().getAsInt());
-        return Optional.of(new InventoryVariable("ansible_port", number, place));
+        return Optional.of(new InventoryVariable("ansible_port", number, span));
     }
 
     private void portIgnored(DraftHost host, InventoryVariable port) {
@@ -253,12 +252,10 @@ final class InventoryDraft {
         problems.add(
                 Diagnostic.warning(
                                 InventoryErrorCode.PORT_IGNORED,
-                                "this port of `" + host.name + "` is not used",
+                                "this port of `" + host.name + "` is ignored",
                                 port.span())
-                        .related(host.declared, "declared here first")
-                        .note(
-                                "a port after the name is read only where the host is named for"
-                                        + " the first time")
+                        .related(host.declared, "first declared here")
+                        .note("a port after the name is only read where the host is first declared")
                         .help("write `ansible_port=" + written(port.value()) + "`"));
     }
 
@@ -289,7 +286,7 @@ final class InventoryDraft {
                                     "the priority of group `" + group.name + "` is not a number",
                                     variable.span())
                             .help(
-                                    "write a whole number; the higher one wins, and 1 is the default"));
+                                    "use an integer; the higher priority wins, and the default is 1"));
         }
     }
 }

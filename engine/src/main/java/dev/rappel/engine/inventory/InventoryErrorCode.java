@@ -2,13 +2,13 @@ package dev.rappel.engine.inventory;
 
 import dev.rappel.engine.text.DiagnosticCode;
 
-/** The mistakes that inventories and host patterns can have. */
+/** Diagnostic codes for inventories and host patterns. */
 public enum InventoryErrorCode implements DiagnosticCode {
-    /** A named inventory, or a file that it needs, is not there or cannot be read. */
+    /** An inventory, or a file that it needs, is missing or unreadable. */
     NOT_FOUND("R0201"),
-    /** A script, a plugin's configuration or TOML: a kind of inventory that is not read. */
+    /** An unsupported inventory type: a script, a plugin configuration or TOML. */
     KIND_REFUSED("R0202"),
-    /** A file or a folder that gives no host at all. */
+    /** A file or directory that defines no hosts. */
     NO_HOSTS("R0203"),
     BAD_SECTION("R0204"),
     UNDEFINED_GROUP("R0205"),
@@ -21,18 +21,18 @@ public enum InventoryErrorCode implements DiagnosticCode {
     BAD_VARIABLE_NAME("R0212"),
     /** Part of a value is dropped, or kept, because of a {@code #}. */
     HASH_IN_VALUE("R0213"),
-    /** A value that begins like a list or a mapping but is read as text. */
+    /** A value that looks like a list or mapping but is read as a string. */
     BROKEN_LITERAL("R0214"),
     BAD_STRUCTURE("R0215"),
     UNKNOWN_KEY("R0216"),
-    /** A YAML key that is a number, a boolean or nothing where a name is needed. */
+    /** A YAML key that is a number, boolean or null where a name is required. */
     NAME_NOT_TEXT("R0217"),
-    /** A variables file that is not read, because another one of that name is. */
+    /** A variable file that is ignored because another file for the same name takes precedence. */
     SHADOWED_FILE("R0218"),
     BAD_VARS_FILE("R0219"),
     GROUP_AND_HOST("R0220"),
     BAD_PRIORITY("R0221"),
-    /** A port written at a host that was declared before without it. */
+    /** A port on a host that was already declared without it. */
     PORT_IGNORED("R0222"),
     SET_TWICE("R0223"),
     TOO_LARGE("R0224"),
@@ -41,7 +41,7 @@ public enum InventoryErrorCode implements DiagnosticCode {
     NOT_RENDERED("R0227"),
     BAD_GROUP_NAME("R0228"),
     ENCRYPTED("R0229"),
-    /** What Ansible's own configuration says of the way to hosts. */
+    /** A connection setting in {@code ansible.cfg}, which is ignored. */
     ANSIBLE_CONFIG("R0237"),
 
     EMPTY_PATTERN("R0230"),

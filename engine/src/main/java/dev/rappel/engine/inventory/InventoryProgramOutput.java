@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the output of inventory programs for {@code --list}, and that of {@code ansible-inventory
- * --list}: each group has lists of hosts and children, and the hosts' variables stand below {@code
- * _meta.hostvars}.
+ * Reads the {@code --list} output of dynamic inventory scripts and of {@code ansible-inventory}.
+ * Each group has lists of hosts and children, and host variables are under {@code _meta.hostvars}.
  */
 final class InventoryProgramOutput {
     private static final String META = "_meta";
     private static final String VAULT = "__ansible_vault";
-    private static final Set<String> MARKS = Set.of(VAULT, "__ansible_unsafe");
+    private static final Set<String> TAG_KEYS = Set.of(VAULT, "__ansible_unsafe");
 
     private final InventoryDraft draft;
 
@@ -27,14 +26,17 @@ final class InventoryProgramOutput {
         this.draft = draft;
     }
 
-    /** Whether a file has this form: in others {@code _meta} would be a group with strange keys. */
+    /**
+     * Whether a file has this format. In a regular inventory, {@code _meta} would be a group with
+     * invalid keys.
+     */
     static boolean isIn(YamlNode.Mapping root) {
         return hostVariables(root).isPresent();
     }
 
     /**
-     * Whether a program printed the file and left out {@code _meta}, as it may: Ansible asks it for
-     * the variables of each host then.
+     * Whether the file is script output without the optional {@code _meta}. Ansible would then
+     * query the script for each host's variables.
      */
     static boolean isWithoutHostVariables(SourceText source, YamlNode.Mapping root) {
         return source.text().stripLeading().startsWith("{")
@@ -50,13 +52,12 @@ final class InventoryProgramOutput {
         problems.add(
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_STRUCTURE,
-                                "this is the output of an inventory program, without the variables"
-                                        + " of the hosts",
+                                "this is the output of an inventory script, but it lacks the host variables",
                                 place)
                         .note(
-                                "it has no `_meta`: Ansible runs the program again for each host,"
-                                        + " with `--host NAME`")
-                        .help("save all of it: `ansible-inventory -i PROGRAM --list > hosts.json`")
+                                "without `_meta`, Ansible runs the script again for each host, with `--host NAME`")
+                        .help(
+                                "save the complete inventory: `ansible-inventory -i SCRIPT --list > hosts.json`")
                         .help(
                                 "if the hosts have no variables, add `\"_meta\": {\"hostvars\": {}}`"));
     }
@@ -83,7 +84,7 @@ final class InventoryProgramOutput {
     private void group(YamlNode.Entry entry) {
         DraftGroup group = draft.group(entry.key().text(), entry.key().span());
         if (!(entry.value() instanceof YamlNode.Mapping sections)) {
-            // Old programs print the hosts alone.
+            // Older scripts print only a list of hosts.
             names(entry.value()).forEach(name -> host(group, name));
             return;
         }
@@ -100,9 +101,9 @@ final class InventoryProgramOutput {
                         draft.problems.add(
                                 Diagnostic.error(
                                                 InventoryErrorCode.UNKNOWN_KEY,
-                                                "a group has no `" + section.key() + "`",
+                                                "unknown group key `" + section.key() + "`",
                                                 section.key().span())
-                                        .help("a group has `hosts`, `vars` and `children`"));
+                                        .help("valid keys are `hosts`, `vars` and `children`"));
             }
         }
     }
@@ -116,7 +117,7 @@ final class InventoryProgramOutput {
         draft.child(group, name.text(), name.span());
     }
 
-    /** Variables of hosts that are in no group are left out, as Ansible leaves them out. */
+    /** Sets a host's variables. As in Ansible, hosts that belong to no group are ignored. */
     private void host(YamlNode.Entry entry) {
         DraftHost host = draft.hosts.get(entry.key().text());
         if (host != null && entry.value() instanceof YamlNode.Mapping variables) {
@@ -137,8 +138,8 @@ final class InventoryProgramOutput {
     }
 
     /**
-     * The value that Ansible prints as a mapping because JSON has no tags: {@code
-     * {"__ansible_unsafe": TEXT}} for {@code !unsafe}, {@code __ansible_vault} for {@code !vault}.
+     * Unwraps the mappings that Ansible emits in place of YAML tags: {@code {"__ansible_unsafe":
+     * TEXT}} for {@code !unsafe}, and {@code __ansible_vault} for {@code !vault}.
      */
     private static YamlNode unmarked(YamlNode node) {
         return switch (node) {
@@ -148,7 +149,7 @@ final class InventoryProgramOutput {
                             items.stream().map(InventoryProgramOutput::unmarked).toList(), span);
             case YamlNode.Mapping(var entries, var span) -> {
                 if (entries.size() == 1
-                        && MARKS.contains(entries.getFirst().key().text())
+                        && TAG_KEYS.contains(entries.getFirst().key().text())
                         && entries.getFirst().value() instanceof YamlNode.Scalar text) {
                     boolean secret = entries.getFirst().key().text().equals(VAULT);
                     yield new YamlNode.Scalar(text.text(), text.style(), secret, true, span);
@@ -169,7 +170,7 @@ final class InventoryProgramOutput {
                                 InventoryErrorCode.BAD_STRUCTURE,
                                 "expected a list of names",
                                 InventoryYamlParser.begin(node))
-                        .note("beside `_meta`, `hosts` and `children` are lists"));
+                        .note("in a file with `_meta`, `hosts` and `children` must be lists"));
         return List.of();
     }
 }

@@ -20,29 +20,32 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads inventories: files, folders of files, and lists of hosts with a comma, each as one {@code
- * -i} names it. A later one adds to the earlier ones, and its variables win.
+ * Reads the sources passed with {@code -i}: files, directories and comma-separated host lists.
+ * Later sources add to earlier ones and override their variables.
  *
- * <p>What a file holds is known by the end of its name: {@code .yml}, {@code .yaml} and {@code
- * .json} are YAML, others INI; a name without an ending is looked into. In a folder the files are
- * read by name, folders inside too, and what Ansible leaves out is left out: hidden files, {@code
- * group_vars}, {@code host_vars}, and files that end with {@code .cfg}, {@code .bak}, {@code .txt}
- * and the like.
+ * <p>The extension determines the format: {@code .yml}, {@code .yaml} and {@code .json} are YAML,
+ * and others are INI. Without an extension, the format is detected from the content. Directories
+ * are read recursively in name order, skipping what Ansible skips: hidden files, {@code
+ * group_vars}, {@code host_vars}, and extensions such as {@code .cfg}, {@code .bak} and {@code
+ * .txt}.
  */
 public final class InventoryReader {
-    /** The last two are kubespray's, whose ansible.cfg has them as {@code ignore_patterns}. */
-    private static final Set<String> LEFT_OUT =
+    /** The last two come from {@code ignore_patterns} in Kubespray's ansible.cfg. */
+    private static final Set<String> IGNORED_NAMES =
             Set.of("group_vars", "host_vars", "vars_plugins", "artifacts", "credentials");
 
-    private static final List<String> ENDINGS_LEFT_OUT =
+    private static final List<String> IGNORED_SUFFIXES =
             List.of(
                     ".pyc", ".pyo", ".swp", ".bak", "~", ".rpm", ".md", ".txt", ".rst", ".orig",
                     ".cfg", ".retry");
-    private static final Set<String> YAML_ENDINGS = Set.of(".yml", ".yaml", ".json");
-    private static final int DEEPEST = 20;
+    private static final Set<String> YAML_EXTENSIONS = Set.of(".yml", ".yaml", ".json");
+    private static final int MAX_DEPTH = 20;
 
-    /** What only an inventory has. Where it has mistakes, its hosts must not get lost. */
-    private static final Pattern INVENTORY =
+    /**
+     * Matches text found only in inventories. Such a file is never skipped for having errors, or
+     * its hosts would be lost.
+     */
+    private static final Pattern INVENTORY_MARKER =
             Pattern.compile(
                     "^[ \\t]*+\\[[^]\\s]++][ \\t]*+(#.*)?$|\\bansible_\\w++[\"']?[ \\t]*+[=:]"
                             + "|\\b(hosts|children|_meta)[\"']?[ \\t]*+:|^plugin[ \\t]*+:",
@@ -50,7 +53,7 @@ public final class InventoryReader {
 
     private final DiagnosticCollector problems;
     private final InventoryDraft draft;
-    private final List<GroupAndHostVarsReader> folders = new ArrayList<>();
+    private final List<GroupAndHostVarsReader> varsReaders = new ArrayList<>();
 
     private InventoryReader(DiagnosticCollector problems) {
         this.problems = problems;
@@ -58,16 +61,16 @@ public final class InventoryReader {
     }
 
     /**
-     * Reads all sources to one inventory. It is complete as far as it could be read; whether it can
-     * be used is told by {@link DiagnosticCollector#hasErrors}.
+     * Merges all sources into one inventory. The result may be incomplete; check {@link
+     * DiagnosticCollector#hasErrors} before using it.
      *
-     * @param sources paths, or host names with at least one comma, as they follow {@code -i}
+     * @param sources the arguments of {@code -i}: paths, or host lists with at least one comma
      */
     public static Inventory read(List<String> sources, DiagnosticCollector problems) {
         return new InventoryReader(problems).all(sources);
     }
 
-    /** Reads one text that is no file, by the name that says what it holds. */
+    /** Reads an in-memory inventory, whose name determines its format. */
     public static Inventory read(SourceText source, DiagnosticCollector problems) {
         InventoryReader reader = new InventoryReader(problems);
         reader.text(source, FolderListing.ending(source.name()), true);
@@ -77,10 +80,10 @@ public final class InventoryReader {
 
     private Inventory all(List<String> sources) {
         int first = problems.size();
-        List<String> silent = new ArrayList<>();
+        List<String> emptySources = new ArrayList<>();
         for (String source : sources) {
             int before = draft.said();
-            int wrong = problems.size();
+            int problemsBefore = problems.size();
             Optional<Path> given = path(source);
             if (given.isEmpty()) {
                 continue;
@@ -89,49 +92,54 @@ public final class InventoryReader {
             if (source.indexOf(',') >= 0 && !Files.exists(path)) {
                 inline(new SourceText("-i", source));
             } else if (Files.isDirectory(path)) {
-                folders.add(new GroupAndHostVarsReader(path));
-                folder(path, 0);
+                varsReaders.add(new GroupAndHostVarsReader(path));
+                readDirectory(path, 0);
             } else {
                 Path parent = path.getParent();
-                folders.add(new GroupAndHostVarsReader(parent == null ? Path.of("") : parent));
+                varsReaders.add(new GroupAndHostVarsReader(parent == null ? Path.of("") : parent));
                 file(path, true);
             }
-            if (draft.said() == before && problems.size() == wrong) {
-                silent.add(source);
+            if (draft.said() == before && problems.size() == problemsBefore) {
+                emptySources.add(source);
             }
         }
         draft.undefined.settle(draft);
-        silent.forEach(this::noHosts);
+        emptySources.forEach(this::noHosts);
         if (draft.hosts.isEmpty() && problems.size() == first && !sources.isEmpty()) {
             noHosts(String.join(", ", sources));
         }
-        namesakes();
-        return Inventory.of(draft, folders);
+        warnAboutNameClashes();
+        return Inventory.of(draft, varsReaders);
     }
 
-    /** An empty path would be the working folder, which is hardly meant. */
+    /** Parses a path. An empty one is rejected, since it would resolve to the working directory. */
     private Optional<Path> path(String source) {
         if (source.isBlank()) {
             problems.add(
-                    Diagnostic.error(InventoryErrorCode.NOT_FOUND, "an inventory without a name")
-                            .note("what follows `-i` is empty")
-                            .help("for the working folder write `-i .`"));
+                    Diagnostic.error(InventoryErrorCode.NOT_FOUND, "empty inventory path")
+                            .note("the argument of `-i` is empty")
+                            .help("for the current directory, use `-i .`"));
             return Optional.empty();
         }
         try {
             return Optional.of(Path.of(source));
         } catch (InvalidPathException e) {
             problems.add(
-                    Diagnostic.error(InventoryErrorCode.NOT_FOUND, "`" + source + "` is not a path")
-                            .note("it has characters that this locale does not know")
-                            .help("run it with `LC_ALL=C.UTF-8`"));
+                    Diagnostic.error(
+                                    InventoryErrorCode.NOT_FOUND,
+                                    "`" + source + "` is not a valid path")
+                            .note("it contains characters that the current locale cannot encode")
+                            .help("run with `LC_ALL=C.UTF-8`"));
             return Optional.empty();
         }
     }
 
-    /** An empty file beside one with hosts may be a placeholder; alone it is a mistake. */
+    /**
+     * Reports an empty source. It is only a warning if other sources have hosts, since it may be a
+     * placeholder.
+     */
     private void noHosts(String source) {
-        String title = "there is no host in `" + source + "`";
+        String title = "no hosts found in `" + source + "`";
         Diagnostic none =
                 draft.hosts.isEmpty()
                         ? Diagnostic.error(InventoryErrorCode.NO_HOSTS, title)
@@ -139,26 +147,28 @@ public final class InventoryReader {
         problems.add(
                 Files.isDirectory(Path.of(source))
                         ? none.note(
-                                "in a folder, hidden files and those that end with .cfg, .bak, .txt,"
-                                        + " .md or ~ are not read")
-                        : none.help("write one host a line"));
+                                "in a directory, hidden files and names ending in .cfg, .bak, .txt, .md or ~ are skipped")
+                        : none.help("list one host per line"));
     }
 
-    /** Warns of hosts that are named like a group: Ansible gives the group their variables. */
-    private void namesakes() {
+    /**
+     * Warns about hosts with the same name as a group, since Ansible assigns their variables to the
+     * group.
+     */
+    private void warnAboutNameClashes() {
         for (InventoryDraft.DraftHost host : draft.hosts.values()) {
             InventoryDraft.DraftGroup group = draft.groups.get(host.name);
             if (group != null) {
                 Diagnostic both =
                         Diagnostic.warning(
                                         InventoryErrorCode.GROUP_AND_HOST,
-                                        "`" + host.name + "` is a host and a group",
+                                        "`" + host.name + "` is both a host and a group",
                                         host.declared)
-                                .note("in a pattern the name means the host");
-                SourceSpan place = group.declared;
+                                .note("in a pattern, the name refers to the host");
+                SourceSpan span = group.declared;
                 problems.add(
-                        (place == null ? both : both.related(place, "the group"))
-                                .help("give one of them another name"));
+                        (span == null ? both : both.related(span, "the group"))
+                                .help("rename one of them"));
             }
         }
     }
@@ -188,23 +198,23 @@ public final class InventoryReader {
         }
     }
 
-    private void folder(Path folder, int depth) {
-        if (depth > DEEPEST) {
+    private void readDirectory(Path directory, int depth) {
+        if (depth > MAX_DEPTH) {
             problems.add(
                     Diagnostic.error(
                             InventoryErrorCode.TOO_LARGE,
-                            "`" + FolderListing.shown(folder) + "` is nested too deeply"));
+                            "`" + FolderListing.shown(directory) + "` is nested too deeply"));
             return;
         }
-        for (String name : FolderListing.of(folder, problems)) {
+        for (String name : FolderListing.of(directory, problems)) {
             if (name.startsWith(".")
-                    || LEFT_OUT.contains(name)
-                    || ENDINGS_LEFT_OUT.stream().anyMatch(name::endsWith)) {
+                    || IGNORED_NAMES.contains(name)
+                    || IGNORED_SUFFIXES.stream().anyMatch(name::endsWith)) {
                 continue;
             }
-            Path path = folder.resolve(name);
+            Path path = directory.resolve(name);
             if (Files.isDirectory(path)) {
-                folder(path, depth + 1);
+                readDirectory(path, depth + 1);
             } else {
                 file(path, false);
             }
@@ -212,17 +222,17 @@ public final class InventoryReader {
     }
 
     /**
-     * @param named whether the user names the file itself, and not a folder that has it
+     * @param named whether the user passed the file itself rather than its directory
      */
     private void file(Path path, boolean named) {
-        String ending = FolderListing.ending(String.valueOf(path.getFileName()));
-        if (ending.equals(".toml")) {
+        String extension = FolderListing.ending(String.valueOf(path.getFileName()));
+        if (extension.equals(".toml")) {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.KIND_REFUSED,
                                     "`"
                                             + FolderListing.shown(path)
-                                            + "` is TOML, which is not read")
+                                            + "` is TOML, which is not supported")
                             .help(asYaml(path)));
             return;
         }
@@ -230,7 +240,7 @@ public final class InventoryReader {
             notFound(path);
             return;
         }
-        if (isCompiled(path)) {
+        if (isElfBinary(path)) {
             String name = FolderListing.shown(path);
             problems.add(
                     notRun(
@@ -238,14 +248,15 @@ public final class InventoryReader {
                             name));
             return;
         }
-        InventoryYamlParser.source(path, problems).ifPresent(source -> text(source, ending, named));
+        InventoryYamlParser.source(path, problems)
+                .ifPresent(source -> text(source, extension, named));
     }
 
     private void notFound(Path path) {
         Diagnostic missing =
                 Diagnostic.error(
                         InventoryErrorCode.NOT_FOUND,
-                        "there is no inventory `" + FolderListing.shown(path) + "`");
+                        "inventory not found: `" + FolderListing.shown(path) + "`");
         Path parent = path.toAbsolutePath().getParent();
         if (parent != null && Files.isDirectory(parent)) {
             Optional<String> close =
@@ -261,43 +272,42 @@ public final class InventoryReader {
             }
         }
         problems.add(
-                missing.help(
-                        "for a list of hosts write a comma: `-i " + path.getFileName() + ",`"));
+                missing.help("for a host list, add a comma: `-i " + path.getFileName() + ",`"));
     }
 
     private static String asYaml(Path path) {
-        return "write it as YAML: `ansible-inventory -i "
+        return "convert it to YAML: `ansible-inventory -i "
                 + FolderListing.shown(path)
                 + " --list --export --yaml > hosts.yml`";
     }
 
-    /** A program for Linux begins so, elf(5). */
-    private static boolean isCompiled(Path path) {
+    /** Whether the file starts with the ELF magic number; see elf(5). */
+    private static boolean isElfBinary(Path path) {
         if (!Files.isRegularFile(path)) {
             return false;
         }
         try (InputStream in = Files.newInputStream(path)) {
             return Arrays.equals(in.readNBytes(4), new byte[] {0x7f, 'E', 'L', 'F'});
         } catch (IOException e) {
-            // Whoever reads it says so.
+            // The error is reported when the file is read.
             return false;
         }
     }
 
     private static String isProgram(String name) {
-        return "`" + name + "` is a program";
+        return "`" + name + "` is an executable";
     }
 
     private static Diagnostic notRun(Diagnostic program, String name) {
-        return program.note("inventories are read and never run")
+        return program.note("dynamic inventories are not run")
                 .help(
-                        "run it yourself and name what it prints: `"
+                        "run it yourself and pass its output: `"
                                 + (name.contains("/") ? "" : "./")
                                 + name
                                 + " --list > hosts.json`, then `-i hosts.json`");
     }
 
-    private void text(SourceText source, String ending, boolean named) {
+    private void text(SourceText source, String extension, boolean named) {
         if (source.text().startsWith("#!")) {
             problems.add(
                     notRun(
@@ -306,37 +316,41 @@ public final class InventoryReader {
                                     isProgram(source.name()),
                                     source.span(0, 2)),
                             source.name()));
-        } else if (!named && isSomethingElse(source, ending)) {
+        } else if (!named && isUnrelatedFile(source, extension)) {
             problems.add(
                     Diagnostic.warning(
                                     InventoryErrorCode.KIND_REFUSED,
-                                    "`" + source.name() + "` is no inventory and is left out")
-                            .note("it names no group, and has lines that are no hosts"));
+                                    "`" + source.name() + "` is not an inventory and is skipped")
+                            .note("it defines no groups and has lines that are not hosts"));
         } else {
-            read(source, ending, draft, named);
+            read(source, extension, draft, named);
         }
     }
 
-    private static void read(SourceText source, String ending, InventoryDraft into, boolean named) {
-        if (YAML_ENDINGS.contains(ending.toLowerCase(Locale.ROOT))
-                || (ending.isEmpty() && looksLikeYaml(source))) {
+    private static void read(
+            SourceText source, String extension, InventoryDraft into, boolean named) {
+        if (YAML_EXTENSIONS.contains(extension.toLowerCase(Locale.ROOT))
+                || (extension.isEmpty() && looksLikeYaml(source))) {
             YamlInventoryReader.read(source, into, named);
         } else {
             IniInventoryReader.read(source, into);
         }
     }
 
-    /** A README, a Makefile or a key may lie in a folder of inventories; Ansible passes over it. */
-    private static boolean isSomethingElse(SourceText source, String ending) {
-        if (INVENTORY.matcher(source.text()).find()) {
+    /**
+     * Whether a file in an inventory directory is unrelated, such as a README, Makefile or key.
+     * Ansible skips these too.
+     */
+    private static boolean isUnrelatedFile(SourceText source, String extension) {
+        if (INVENTORY_MARKER.matcher(source.text()).find()) {
             return false;
         }
         DiagnosticCollector own = new DiagnosticCollector();
-        read(source, ending, new InventoryDraft(own), false);
+        read(source, extension, new InventoryDraft(own), false);
         return own.hasErrors();
     }
 
-    /** By the first line that says something. */
+    /** Detects YAML from the first line that is not blank or a comment. */
     private static boolean looksLikeYaml(SourceText source) {
         for (int number = 1; number <= source.lineCount(); number++) {
             String line = source.lineText(number).strip();

@@ -4,10 +4,10 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 
 /**
- * A variable as one place defines it.
+ * One definition of a variable.
  *
- * @param value what it is; a password's is always secret, wherever it is defined
- * @param span where its name stands, so that a diagnostic can point to the definition
+ * @param value the value; password variables are always wrapped as secrets
+ * @param span the location of the name, for diagnostics
  */
 public record InventoryVariable(String name, Value value, SourceSpan span) {
     public InventoryVariable {

@@ -14,11 +14,11 @@ import dev.rappel.engine.value.YamlReader;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** YAML as inventories use it. */
+/** YAML parsing helpers for inventories and variable files. */
 final class InventoryYamlParser {
     private InventoryYamlParser() {}
 
-    /** The text of a file, unless it cannot be read or is encrypted. */
+    /** Reads a file, or returns empty if it is unreadable or encrypted. */
     static Optional<SourceText> source(Path file, DiagnosticCollector problems) {
         return new SourceTextReader()
                 .read(file, FolderListing.shown(file), problems)
@@ -26,8 +26,8 @@ final class InventoryYamlParser {
     }
 
     /**
-     * The one document of a file: with merge keys, anchors and aliases, as Ansible reads it. An
-     * encrypted value is no mistake here, only where something uses it.
+     * Parses a single YAML document with merge keys, anchors and aliases, as Ansible does. An
+     * encrypted value only becomes an error when it is used.
      */
     static Optional<YamlNode> read(SourceText source, DiagnosticCollector problems) {
         DiagnosticCollector found = new DiagnosticCollector();
@@ -55,7 +55,7 @@ final class InventoryYamlParser {
         return UntypedDecoder.fromNode(node);
     }
 
-    /** Whether a key is text, as a name must be; what is not is reported. */
+    /** Checks that a key is a string, and reports an error otherwise. */
     static boolean isText(YamlNode.Scalar key, String what, DiagnosticCollector problems) {
         Value value = value(key);
         if (value instanceof Value.Text || value instanceof Value.Secret) {
@@ -66,7 +66,7 @@ final class InventoryYamlParser {
                                 InventoryErrorCode.NAME_NOT_TEXT,
                                 "the name of "
                                         + what
-                                        + " must be text, and YAML reads `"
+                                        + " must be a string, but YAML reads `"
                                         + key.text()
                                         + "` as "
                                         + kind(value),
@@ -79,15 +79,15 @@ final class InventoryYamlParser {
         return switch (value) {
             case Value.Whole _, Value.Decimal _ -> "a number";
             case Value.Bool bool -> bool.truth() ? "true" : "false";
-            case Value.Nothing _ -> "nothing";
+            case Value.Nothing _ -> "null";
             case Value.Items _ -> "a list";
             case Value.Fields _ -> "a mapping";
             case Value.Secret _ -> "a secret";
-            case Value.Scalar _ -> "text";
+            case Value.Scalar _ -> "a string";
         };
     }
 
-    /** The beginning of a node, one line at most: a whole block is no place to point at. */
+    /** Returns the first line of a node, so that a diagnostic does not highlight a whole block. */
     static SourceSpan begin(YamlNode node) {
         SourceSpan span = node.span();
         String text = span.text();
@@ -98,7 +98,7 @@ final class InventoryYamlParser {
         return span.part(0, end);
     }
 
-    /** The places of a scalar's characters. */
+    /** Maps offsets in a scalar to source positions. */
     static TextPositions places(YamlNode.Scalar scalar) {
         return (from, to) -> ScalarPositions.within(scalar, from, to);
     }

@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The part of Jinja's expressions that inventories use to say how a host is reached: names, fields,
- * {@code groups} and {@code hostvars}, concatenation, integer addition, conditions, some filters,
- * and {@code lookup('env', NAME)}. Precedence is that of Jinja's parser.
+ * Evaluates the subset of Jinja expressions that inventories use in connection variables: names,
+ * fields, {@code groups} and {@code hostvars}, concatenation, integer addition, conditions, some
+ * filters, and {@code lookup('env', NAME)}. Operator precedence follows Jinja.
  *
- * <p>An empty value stands for what Jinja calls undefined.
+ * <p>An empty {@code Optional} represents Jinja's undefined.
  */
 final class JinjaExpression {
     private static final Pattern TOKEN =
@@ -27,13 +27,14 @@ final class JinjaExpression {
 
     private static final double MAX_EXACT_DOUBLE = 0x1p53;
 
-    /** Jinja's own words, which cannot be names. */
-    private static final Set<String> WORDS = Set.of("if", "else", "and", "or", "not", "in", "is");
+    /** Jinja keywords, which cannot be used as names. */
+    private static final Set<String> KEYWORDS =
+            Set.of("if", "else", "and", "or", "not", "in", "is");
 
-    /** What another expression stands in or behind. */
+    /** Tokens that introduce a nested expression. */
     private static final Set<String> NESTING = Set.of("(", "[", "not", "else");
 
-    /** Thrown for what is not known here; it never leaves this package. */
+    /** Thrown for an expression that cannot be evaluated. It never escapes this package. */
     static final class NotKnown extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -43,11 +44,11 @@ final class JinjaExpression {
     }
 
     private final List<String> tokens = new ArrayList<>();
-    private final JinjaRenderer names;
+    private final JinjaRenderer renderer;
     private int at;
 
-    JinjaExpression(String text, JinjaRenderer names) throws NotKnown {
-        this.names = names;
+    JinjaExpression(String text, JinjaRenderer renderer) throws NotKnown {
+        this.renderer = renderer;
         String rest = text.strip();
         Matcher token = TOKEN.matcher(rest);
         int end = 0;
@@ -64,21 +65,21 @@ final class JinjaExpression {
     }
 
     Optional<Value> value() throws NotKnown {
-        Optional<Value> value = choice();
+        Optional<Value> value = conditional();
         if (at < tokens.size()) {
             throw new NotKnown();
         }
         return value;
     }
 
-    private boolean take(String token) {
-        boolean there = at < tokens.size() && tokens.get(at).equals(token);
-        at += there ? 1 : 0;
-        return there;
+    private boolean accept(String token) {
+        boolean matches = at < tokens.size() && tokens.get(at).equals(token);
+        at += matches ? 1 : 0;
+        return matches;
     }
 
-    private void need(String token) throws NotKnown {
-        if (!take(token)) {
+    private void expect(String token) throws NotKnown {
+        if (!accept(token)) {
             throw new NotKnown();
         }
     }
@@ -90,28 +91,28 @@ final class JinjaExpression {
         return tokens.get(at++);
     }
 
-    private Optional<Value> choice() throws NotKnown {
-        Optional<Value> value = either();
-        if (!take("if")) {
+    private Optional<Value> conditional() throws NotKnown {
+        Optional<Value> value = disjunction();
+        if (!accept("if")) {
             return value;
         }
-        boolean holds = isTrue(either());
-        Optional<Value> other = take("else") ? choice() : Optional.of(new Value.Text(""));
+        boolean holds = isTrue(disjunction());
+        Optional<Value> other = accept("else") ? conditional() : Optional.of(new Value.Text(""));
         return holds ? value : other;
     }
 
-    private Optional<Value> either() throws NotKnown {
-        Optional<Value> value = both();
-        while (take("or")) {
-            Optional<Value> other = both();
+    private Optional<Value> disjunction() throws NotKnown {
+        Optional<Value> value = conjunction();
+        while (accept("or")) {
+            Optional<Value> other = conjunction();
             value = isTrue(value) ? value : other;
         }
         return value;
     }
 
-    private Optional<Value> both() throws NotKnown {
+    private Optional<Value> conjunction() throws NotKnown {
         Optional<Value> value = negated();
-        while (take("and")) {
+        while (accept("and")) {
             Optional<Value> other = negated();
             value = isTrue(value) ? other : value;
         }
@@ -119,19 +120,19 @@ final class JinjaExpression {
     }
 
     private Optional<Value> negated() throws NotKnown {
-        return take("not") ? truth(!isTrue(negated())) : compared();
+        return accept("not") ? truth(!isTrue(negated())) : compared();
     }
 
     private Optional<Value> compared() throws NotKnown {
         Optional<Value> left = sum();
-        if (take("==")) {
+        if (accept("==")) {
             return truth(same(left, sum()));
-        } else if (take("!=")) {
+        } else if (accept("!=")) {
             return truth(!same(left, sum()));
-        } else if (take("in")) {
+        } else if (accept("in")) {
             return truth(isIn(left, sum()));
-        } else if (take("not")) {
-            need("in");
+        } else if (accept("not")) {
+            expect("in");
             return truth(!isIn(left, sum()));
         }
         return left;
@@ -159,7 +160,7 @@ final class JinjaExpression {
     /** Adds integers or concatenates strings; {@code ~} binds more tightly. */
     private Optional<Value> sum() throws NotKnown {
         Optional<Value> value = concatenation();
-        while (take("+")) {
+        while (accept("+")) {
             value = combine(value, concatenation(), JinjaExpression::add);
         }
         return value;
@@ -167,7 +168,7 @@ final class JinjaExpression {
 
     private Optional<Value> concatenation() throws NotKnown {
         Optional<Value> value = filtered();
-        while (take("~")) {
+        while (accept("~")) {
             value = combine(value, filtered(), JinjaExpression::concatenate);
         }
         return value;
@@ -209,7 +210,7 @@ final class JinjaExpression {
         return new Value.Text(JinjaRenderer.whole(written(left) + written(right)));
     }
 
-    /** Jinja's {@code int} filter: truncates fractions, and returns 0 for what is not a number. */
+    /** Jinja's {@code int} filter: truncates fractions, and returns 0 for non-numeric input. */
     private static long toInt(Value value) throws NotKnown {
         String text = written(value).strip().replaceAll("(?<=\\d)_(?=\\d)", "");
         return switch (bare(value)) {
@@ -234,10 +235,10 @@ final class JinjaExpression {
     private Optional<Value> filtered() throws NotKnown {
         Optional<Value> value = field();
         while (true) {
-            if (take("|")) {
+            if (accept("|")) {
                 value = filter(next(), value);
-            } else if (take("is")) {
-                boolean not = take("not");
+            } else if (accept("is")) {
+                boolean not = accept("not");
                 boolean defined =
                         switch (next()) {
                             case "defined" -> value.isPresent();
@@ -253,11 +254,11 @@ final class JinjaExpression {
 
     private Optional<Value> filter(String name, Optional<Value> value) throws NotKnown {
         List<Optional<Value>> arguments = new ArrayList<>();
-        if (take("(") && !take(")")) {
+        if (accept("(") && !accept(")")) {
             do {
-                arguments.add(choice());
-            } while (take(","));
-            need(")");
+                arguments.add(conditional());
+            } while (accept(","));
+            expect(")");
         }
         if (name.equals("default") || name.equals("d")) {
             boolean alsoFalse = arguments.size() > 1 && isTrue(arguments.get(1));
@@ -292,13 +293,13 @@ final class JinjaExpression {
     }
 
     private Optional<Value> field() throws NotKnown {
-        Optional<Value> value = single();
+        Optional<Value> value = primary();
         while (true) {
-            if (take(".")) {
+            if (accept(".")) {
                 value = field(value, next());
-            } else if (take("[")) {
-                String name = written(choice());
-                need("]");
+            } else if (accept("[")) {
+                String name = written(conditional());
+                expect("]");
                 value = field(value, name);
             } else {
                 return value;
@@ -318,7 +319,7 @@ final class JinjaExpression {
         };
     }
 
-    private Optional<Value> single() throws NotKnown {
+    private Optional<Value> primary() throws NotKnown {
         String token = next();
         char first = token.charAt(0);
         if (first == '\'' || first == '"') {
@@ -326,10 +327,10 @@ final class JinjaExpression {
         } else if (Character.isDigit(first) && token.length() < 10) {
             return Optional.of(new Value.Whole(Integer.parseInt(token)));
         } else if (first == '(') {
-            Optional<Value> inner = choice();
-            need(")");
+            Optional<Value> inner = conditional();
+            expect(")");
             return inner;
-        } else if (!Character.isJavaIdentifierStart(first) || WORDS.contains(token)) {
+        } else if (!Character.isJavaIdentifierStart(first) || KEYWORDS.contains(token)) {
             throw new NotKnown();
         }
         return switch (token) {
@@ -338,41 +339,41 @@ final class JinjaExpression {
             case "none", "None", "omit" -> Optional.of(new Value.Nothing());
             case "hostvars" -> ofOtherHost();
             case "lookup" -> environment();
-            default -> names.find(token);
+            default -> renderer.find(token);
         };
     }
 
     /** {@code hostvars[HOST].NAME}, or with the name in brackets. */
     private Optional<Value> ofOtherHost() throws NotKnown {
-        need("[");
-        Optional<Value> host = choice();
-        need("]");
+        expect("[");
+        Optional<Value> host = conditional();
+        expect("]");
         String name;
-        if (take(".")) {
+        if (accept(".")) {
             name = next();
         } else {
-            need("[");
-            name = written(choice());
-            need("]");
+            expect("[");
+            name = written(conditional());
+            expect("]");
         }
         Optional<JinjaRenderer> other =
-                host.isPresent() ? names.of(written(host)) : Optional.empty();
+                host.isPresent() ? renderer.of(written(host)) : Optional.empty();
         return other.isPresent() ? other.get().find(name) : Optional.empty();
     }
 
     private Optional<Value> environment() throws NotKnown {
-        need("(");
-        String kind = written(choice());
-        need(",");
-        String name = written(choice());
-        need(")");
+        expect("(");
+        String kind = written(conditional());
+        expect(",");
+        String name = written(conditional());
+        expect(")");
         if (!kind.equals("env") && !kind.equals("ansible.builtin.env")) {
             throw new NotKnown();
         }
-        return Optional.of(names.environment(name));
+        return Optional.of(renderer.environment(name));
     }
 
-    /** Whether Python takes the value for true; what is undefined is false. */
+    /** Applies Python's truthiness rules; undefined is false. */
     static boolean isTrue(Optional<Value> value) {
         return value.isPresent()
                 && switch (bare(value.get())) {
@@ -390,7 +391,7 @@ final class JinjaExpression {
         return written(value.orElseThrow(NotKnown::new));
     }
 
-    /** The value as a part of a text. */
+    /** Converts a value to a string for interpolation. */
     static String written(Value value) throws NotKnown {
         if (bare(value) instanceof Value.Scalar scalar && !VaultDetector.isIn(value)) {
             return scalar.written();

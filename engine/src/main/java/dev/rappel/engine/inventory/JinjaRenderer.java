@@ -9,16 +9,16 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Renders the Jinja that inventories have in connection variables, for one host. What {@link
- * JinjaExpression} does not know, and what has no value, leaves the whole text as it is. So does
- * what asks for too much: such texts are a line long and name a few variables.
+ * Renders Jinja templates in one host's connection variables. A string is left unchanged if it uses
+ * syntax that {@link JinjaExpression} does not support, refers to an undefined value, or exceeds
+ * the size limits. Real templates are one line long and use only a few variables.
  */
 public final class JinjaRenderer implements UnaryOperator<Value> {
-    /** The most that one variable may lead on to another, and that brackets or conditions nest. */
+    /** The maximum depth of variable references and of nested brackets or conditions. */
     static final int DEPTH = 20;
 
-    private static final int LOOKUPS = 1000;
-    private static final int LENGTH = 100_000;
+    private static final int MAX_LOOKUPS = 1000;
+    private static final int MAX_LENGTH = 100_000;
 
     private final Inventory inventory;
     private final Host host;
@@ -27,21 +27,21 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
 
     private final Lookups lookups;
 
-    /** The variables that a text has asked for, on whichever host. */
+    /** Tracks variable lookups across all hosts. */
     static final class Lookups {
-        /** Those that are being rendered; one of them again would be a circle. */
+        /** The variables being rendered, for cycle detection. */
         private final Set<String> open = new HashSet<>();
 
         private int count;
 
         private boolean begin(String variable) {
             count++;
-            return count <= LOOKUPS && open.size() < DEPTH && open.add(variable);
+            return count <= MAX_LOOKUPS && open.size() < DEPTH && open.add(variable);
         }
     }
 
     /**
-     * @param vars the host's variables, those of the play among them
+     * @param vars the host's variables, including the play's
      */
     public JinjaRenderer(Inventory inventory, Host host, VariableLayers vars) {
         this(inventory, host, vars, n -> Optional.ofNullable(System.getenv(n)), new Lookups());
@@ -60,7 +60,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
         this.lookups = lookups;
     }
 
-    /** Whether a text has something to render in it. */
+    /** Whether a string contains Jinja syntax. */
     static boolean isTemplate(String text) {
         return text.contains("{{") || (text.contains("{%") && text.contains("%}"));
     }
@@ -83,34 +83,35 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
                 : value;
     }
 
-    /** The value of a name on this host; empty where it has none. */
+    /** Returns the rendered value of a variable on this host, or empty if it is undefined. */
     Optional<Value> find(String name) throws JinjaExpression.NotKnown {
         Optional<Value> given = vars.value(name);
         if (given.isEmpty()) {
             return switch (name) {
                 case "groups" -> Optional.of(inventory.groupsValue());
-                case "inventory_dir" -> Optional.of(new Value.Text(folder().toString()));
+                case "inventory_dir" ->
+                        Optional.of(new Value.Text(inventoryDirectory().toString()));
                 default -> Optional.empty();
             };
         }
-        String question = host.name() + " " + name;
-        if (!lookups.begin(question)) {
+        String lookupKey = host.name() + " " + name;
+        if (!lookups.begin(lookupKey)) {
             throw new JinjaExpression.NotKnown();
         }
         try {
             return Optional.of(rendered(given.get()));
         } finally {
-            lookups.open.remove(question);
+            lookups.open.remove(lookupKey);
         }
     }
 
-    /** The folder of the file that names the host first, as in Ansible. */
-    private Path folder() {
+    /** Returns the directory of the file that first declares the host, as Ansible does. */
+    private Path inventoryDirectory() {
         Path file = Path.of(host.declared().source().name()).toAbsolutePath().normalize();
         return Optional.ofNullable(file.getParent()).orElse(file);
     }
 
-    /** The same for another host, or for this one by its name. */
+    /** Returns the renderer for the named host. */
     Optional<JinjaRenderer> of(String name) {
         return name.equals(host.name())
                 ? Optional.of(this)
@@ -125,15 +126,15 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
                                         lookups));
     }
 
-    /** A text that was put together, unless it has grown too long. */
+    /** Returns the string, or throws if it exceeds the length limit. */
     static String whole(String text) throws JinjaExpression.NotKnown {
-        if (text.length() > LENGTH) {
+        if (text.length() > MAX_LENGTH) {
             throw new JinjaExpression.NotKnown();
         }
         return text;
     }
 
-    /** A variable of the environment, empty text where there is none. */
+    /** Returns an environment variable, or an empty string if it is unset. */
     Value environment(String name) {
         return new Value.Text(environment.apply(name).orElse(""));
     }

@@ -3,48 +3,49 @@ package dev.rappel.engine.inventory;
 import dev.rappel.engine.value.Value;
 import java.util.Optional;
 
-/**
- * A text with {@code {{ expressions }}} in it and parts between {@code {% if %}} and {@code {%
- * endif %}}.
- */
+/** A template with {@code {{ expressions }}} and {@code {% if %}} blocks. */
 final class JinjaText {
     private final String text;
-    private final JinjaRenderer names;
+    private final JinjaRenderer renderer;
     private int at;
     private boolean secret;
     private int conditions;
 
-    JinjaText(String text, JinjaRenderer names) {
+    JinjaText(String text, JinjaRenderer renderer) {
         this.text = text;
-        this.names = names;
+        this.renderer = renderer;
     }
 
-    /** The text with its values; a single expression gives its value itself. */
+    /**
+     * Renders the template. A template that is a single expression yields that expression's value
+     * unconverted.
+     */
     Value value() throws JinjaExpression.NotKnown {
         String whole = text.strip();
         if (whole.matches("(?s)\\{\\{[^-].*[^-]}}") && whole.indexOf("}}") == whole.length() - 2) {
-            return new JinjaExpression(whole.substring(2, whole.length() - 2), names)
+            return new JinjaExpression(whole.substring(2, whole.length() - 2), renderer)
                     .value()
                     .orElseThrow(JinjaExpression.NotKnown::new);
         }
         StringBuilder out = new StringBuilder();
-        if (!part(out, true).isEmpty()) {
+        if (!renderBlock(out, true).isEmpty()) {
             throw new JinjaExpression.NotKnown();
         }
-        Value made = new Value.Text(JinjaRenderer.whole(out.toString()));
-        return secret ? new Value.Secret(made) : made;
+        Value rendered = new Value.Text(JinjaRenderer.whole(out.toString()));
+        return secret ? new Value.Secret(rendered) : rendered;
     }
 
     /**
-     * Reads up to the end of a part.
+     * Renders up to the end of the current block.
      *
-     * @param shown whether it counts, or stands under a condition that does not hold
-     * @return the words of the tag that ends it; empty at the end of the text
+     * @param emit whether to emit output; false in a branch that is not taken
+     * @return the content of the tag that ends the block, or an empty string at the end of the
+     *     template
      */
-    private String part(StringBuilder out, boolean shown) throws JinjaExpression.NotKnown {
+    private String renderBlock(StringBuilder out, boolean emit) throws JinjaExpression.NotKnown {
         while (true) {
             int open = next();
-            append(out, text.substring(at, open), shown);
+            append(out, text.substring(at, open), emit);
             if (open == text.length()) {
                 at = open;
                 return "";
@@ -66,15 +67,15 @@ final class JinjaText {
                     at++;
                 }
             }
-            String words = inner.strip();
+            String content = inner.strip();
             if (value) {
-                if (shown) {
-                    print(out, new JinjaExpression(words, names).value());
+                if (emit) {
+                    print(out, new JinjaExpression(content, renderer).value());
                 }
-            } else if (words.startsWith("if ")) {
-                choice(out, words.substring(3), shown);
+            } else if (content.startsWith("if ")) {
+                renderConditional(out, content.substring(3), emit);
             } else {
-                return words;
+                return content;
             }
         }
     }
@@ -88,25 +89,26 @@ final class JinjaText {
         return text.length();
     }
 
-    private void choice(StringBuilder out, String condition, boolean shown)
+    private void renderConditional(StringBuilder out, String condition, boolean emit)
             throws JinjaExpression.NotKnown {
         if (++conditions > JinjaRenderer.DEPTH) {
             throw new JinjaExpression.NotKnown();
         }
-        boolean open = shown;
-        boolean now = open && JinjaExpression.isTrue(new JinjaExpression(condition, names).value());
+        boolean open = emit;
+        boolean branchTaken =
+                open && JinjaExpression.isTrue(new JinjaExpression(condition, renderer).value());
         while (true) {
-            String end = part(out, now);
-            open &= !now;
+            String end = renderBlock(out, branchTaken);
+            open &= !branchTaken;
             if (end.equals("endif")) {
                 return;
             } else if (end.equals("else")) {
-                now = open;
+                branchTaken = open;
             } else if (end.startsWith("elif ")) {
-                now =
+                branchTaken =
                         open
                                 && JinjaExpression.isTrue(
-                                        new JinjaExpression(end.substring(5), names).value());
+                                        new JinjaExpression(end.substring(5), renderer).value());
             } else {
                 throw new JinjaExpression.NotKnown();
             }
@@ -119,8 +121,8 @@ final class JinjaText {
         out.append(JinjaExpression.written(found));
     }
 
-    private static void append(StringBuilder out, String more, boolean shown) {
-        if (shown) {
+    private static void append(StringBuilder out, String more, boolean emit) {
+        if (emit) {
             out.append(more);
         }
     }

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A shell pattern over names, as Python's {@code fnmatch} reads it: {@code *}, {@code ?}, {@code
- * [abc]}, {@code [a-z]}, {@code [!abc]}. Case counts. Matching never takes longer than the length
- * of the name times that of the pattern.
+ * A glob with the syntax of Python's {@code fnmatch}: {@code *}, {@code ?}, {@code [abc]}, {@code
+ * [a-z]}, {@code [!abc]}. Matching is case-sensitive, and takes at most time proportional to the
+ * name length times the pattern length.
  */
 final class NameGlob {
-    /** One place of the pattern: what one character must be, or a star. */
+    /** One element of the pattern: a single-character matcher or a star. */
     private sealed interface Piece {
         record Star() implements Piece {}
 
@@ -17,7 +17,7 @@ final class NameGlob {
 
         record One(int codePoint) implements Piece {}
 
-        /** Pairs of first and last code points. */
+        /** A character class, as inclusive pairs of code points. */
         record Set(boolean not, List<int[]> ranges) implements Piece {}
     }
 
@@ -27,7 +27,7 @@ final class NameGlob {
         this.pieces = pieces;
     }
 
-    /** Whether a text is more than a plain name. */
+    /** Whether a string contains glob metacharacters. */
     static boolean isGlob(String text) {
         return text.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
     }
@@ -59,7 +59,10 @@ final class NameGlob {
         return new NameGlob(pieces);
     }
 
-    /** The bracket that closes a set; one right at its beginning is a member. */
+    /**
+     * Finds the bracket that closes a character class. A bracket in first position is a literal
+     * member.
+     */
     private static int close(int[] points, int from) {
         int at = from;
         if (at < points.length && points[at] == '!') {

@@ -4,14 +4,14 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * A regular expression over names, written for Python. It must match from the beginning of a name,
- * and need not reach its end.
+ * A regular expression in Python syntax. Like {@code re.match}, it is anchored at the start of a
+ * name but not at the end.
  */
 final class NameRegex {
-    /** A match that takes more steps than this is given up; names are short. */
-    private static final int MOST_STEPS = 2_000_000;
+    /** Matching is aborted after this many steps; host names are short. */
+    private static final int MAX_STEPS = 2_000_000;
 
-    /** The expression takes too long on some name. */
+    /** Thrown when matching a name exceeds the step limit or overflows the stack. */
     static final class TooSlow extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -27,7 +27,7 @@ final class NameRegex {
     }
 
     /**
-     * @throws PatternSyntaxException if it is no regular expression
+     * @throws PatternSyntaxException if the expression is invalid
      */
     static NameRegex of(String python) {
         try {
@@ -45,7 +45,7 @@ final class NameRegex {
         }
     }
 
-    /** Python's spelling of groups, ends and sets in Java's. */
+    /** Translates Python's named groups, {@code \Z} and character classes to Java syntax. */
     private static String forJava(String python) {
         StringBuilder java = new StringBuilder();
         boolean inSet = false;
@@ -84,7 +84,7 @@ final class NameRegex {
         private int taken;
     }
 
-    /** A name that counts how often it is looked at. */
+    /** A character sequence that counts accesses to enforce the step limit. */
     private record Counted(CharSequence name, Steps steps) implements CharSequence {
         @Override
         public int length() {
@@ -93,7 +93,7 @@ final class NameRegex {
 
         @Override
         public char charAt(int index) {
-            if (++steps.taken > MOST_STEPS) {
+            if (++steps.taken > MAX_STEPS) {
                 throw new TooSlow();
             }
             return name.charAt(index);

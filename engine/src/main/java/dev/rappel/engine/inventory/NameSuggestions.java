@@ -5,14 +5,14 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Suggests known names for unknown ones, for the first fifty of them: each is compared with every
- * known name, and a file full of unknown names must not take the square of its size.
+ * Suggests corrections for the first 50 unknown names. Each is compared with every known name, so
+ * the cap avoids quadratic time on a file full of unknown names.
  */
 final class NameSuggestions {
-    private int left = 50;
+    private int remaining = 50;
 
-    /** The closest of the known names, best first, at most two; none when nothing is close. */
+    /** Returns up to two close matches, best first. */
     List<String> closest(String unknown, Collection<String> known) {
-        return left-- > 0 ? DidYouMean.closest(unknown, known, 2) : List.of();
+        return remaining-- > 0 ? DidYouMean.closest(unknown, known, 2) : List.of();
     }
 }

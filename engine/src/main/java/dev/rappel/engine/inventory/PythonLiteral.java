@@ -9,18 +9,22 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The values of an INI inventory: a Python literal is what it says ({@code True}, {@code 42},
- * {@code ['a', 1]}), and everything else is text. So {@code true}, {@code yes} and {@code 0755} are
- * text, {@code 0o755} is 493, and {@code 1.10} is 1.1 that remembers being written {@code 1.10}.
+ * Parses the values of an INI inventory. A Python literal ({@code True}, {@code 42}, {@code ['a',
+ * 1]}) yields its value, and anything else is a string. So {@code true}, {@code yes} and {@code
+ * 0755} are strings, {@code 0o755} is 493, and {@code 1.10} is 1.1 with its original spelling
+ * preserved.
  *
  * <p>The rules are those of Python 3's {@code ast.literal_eval} as Ansible uses it: tuples and sets
- * become lists, {@code ...} is text. Whole numbers beyond 64 bits become decimals that keep how
- * they were written.
+ * become lists, and {@code ...} is a string. Integers beyond 64 bits become decimals that preserve
+ * their spelling.
  */
 final class PythonLiteral {
-    private static final int DEEPEST = 50;
+    private static final int MAX_DEPTH = 50;
 
-    /** Not a literal: the whole is text. It never leaves this class. */
+    /**
+     * Signals that the input is not a literal and must be treated as a string. It never escapes
+     * this class.
+     */
     private static final class NotOne extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -37,7 +41,7 @@ final class PythonLiteral {
         this.text = text;
     }
 
-    /** The value if the text is a literal. */
+    /** Returns the value, or empty if the input is not a literal. */
     static Optional<Value> literal(String text) {
         try {
             return Optional.of(new PythonLiteral(text).whole());
@@ -47,20 +51,20 @@ final class PythonLiteral {
     }
 
     private Value whole() throws NotOne {
-        blanks();
+        skipWhitespace();
         Value first = value();
-        blanks();
+        skipWhitespace();
         if (peek() == ',') {
             List<Value> items = new ArrayList<>();
             items.add(first);
             while (peek() == ',') {
                 at++;
-                blanks();
+                skipWhitespace();
                 if (atEnd()) {
                     break;
                 }
                 items.add(value());
-                blanks();
+                skipWhitespace();
             }
             first = new Value.Items(items);
         }
@@ -70,7 +74,7 @@ final class PythonLiteral {
         return first;
     }
 
-    /** The end, or a comment, which Python allows behind a literal. */
+    /** Whether the parser is at the end or at a trailing comment. */
     private boolean atEnd() {
         return at == text.length() || text.charAt(at) == '#';
     }
@@ -79,17 +83,17 @@ final class PythonLiteral {
         return at < text.length() ? text.charAt(at) : '\0';
     }
 
-    private void blanks() {
+    private void skipWhitespace() {
         while (peek() == ' ' || peek() == '\t' || peek() == '\f') {
             at++;
         }
     }
 
     private Value value() throws NotOne {
-        if (++depth > DEEPEST) {
+        if (++depth > MAX_DEPTH) {
             throw new NotOne();
         }
-        blanks();
+        skipWhitespace();
         Value value =
                 switch (peek()) {
                     case '[' -> new Value.Items(items(']'));
@@ -112,13 +116,13 @@ final class PythonLiteral {
     private List<Value> items(char close) throws NotOne {
         List<Value> items = new ArrayList<>();
         at++;
-        blanks();
+        skipWhitespace();
         while (peek() != close) {
             items.add(value());
-            blanks();
+            skipWhitespace();
             if (peek() == ',') {
                 at++;
-                blanks();
+                skipWhitespace();
             } else if (peek() != close) {
                 throw new NotOne();
             }
@@ -143,18 +147,18 @@ final class PythonLiteral {
 
     private Value braced() throws NotOne {
         int begin = at++;
-        blanks();
+        skipWhitespace();
         if (peek() == '}') {
             at++;
             return new Value.Fields(new LinkedHashMap<>());
         }
         Value first = value();
-        blanks();
+        skipWhitespace();
         if (peek() != ':') {
             at = begin;
             List<Value> members = items('}');
             for (Value member : members) {
-                hashable(member);
+                requireHashable(member);
             }
             return new Value.Items(members.stream().distinct().toList());
         }
@@ -163,10 +167,10 @@ final class PythonLiteral {
         while (true) {
             at++;
             fields.put(key(key), value());
-            blanks();
+            skipWhitespace();
             if (peek() == ',') {
                 at++;
-                blanks();
+                skipWhitespace();
             } else if (peek() != '}') {
                 throw new NotOne();
             }
@@ -175,20 +179,20 @@ final class PythonLiteral {
                 return new Value.Fields(fields);
             }
             key = value();
-            blanks();
+            skipWhitespace();
             if (peek() != ':') {
                 throw new NotOne();
             }
         }
     }
 
-    private static void hashable(Value value) throws NotOne {
+    private static void requireHashable(Value value) throws NotOne {
         if (value instanceof Value.Fields || value instanceof Value.Items) {
             throw new NotOne();
         }
     }
 
-    /** Keys become text as JSON writes them. */
+    /** Converts a key to a string, as JSON serialisation does. */
     private static String key(Value key) throws NotOne {
         return switch (key) {
             case Value.Text(String text) -> text;
@@ -203,7 +207,7 @@ final class PythonLiteral {
 
     private Value signed() throws NotOne {
         int begin = at++;
-        blanks();
+        skipWhitespace();
         if (peek() == '(') {
             Value inner = parenthesised();
             boolean minus = text.charAt(begin) == '-';
@@ -243,7 +247,7 @@ final class PythonLiteral {
     }
 
     private Value emptySet() throws NotOne {
-        blanks();
+        skipWhitespace();
         if (peek() != '(') {
             throw new NotOne();
         }
@@ -267,7 +271,7 @@ final class PythonLiteral {
         };
     }
 
-    /** One string, or several in a row, which Python joins. */
+    /** Parses one or more adjacent strings, which Python concatenates. */
     private Value strings() throws NotOne {
         StringBuilder joined = new StringBuilder();
         Optional<Boolean> bytes = Optional.empty();
@@ -280,7 +284,7 @@ final class PythonLiteral {
             joined.append(found.text());
             at = found.end();
             int end = at;
-            blanks();
+            skipWhitespace();
             int prefix = at;
             while (prefix < text.length() && Character.isLetter(text.charAt(prefix))) {
                 prefix++;

@@ -4,7 +4,7 @@ import dev.rappel.engine.value.Value;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** A number as Python writes it, without its sign. */
+/** Parses an unsigned Python number literal. */
 final class PythonNumber {
     private PythonNumber() {}
 
@@ -26,7 +26,9 @@ final class PythonNumber {
         }
     }
 
-    /** The number that begins here and is followed by nothing that would belong to a word. */
+    /**
+     * Parses the number at the given offset, unless an identifier character or a dot follows it.
+     */
     static Optional<Found> at(String text, int begin) {
         return prefixed(text, begin)
                 .or(() -> decimal(text, begin))
@@ -86,7 +88,7 @@ final class PythonNumber {
             }
         }
         String digits = text.substring(begin, end).replace("_", "");
-        // Python refuses 0755 and takes 00, and has no whole numbers of more than 4300 digits.
+        // Python rejects 0755 but accepts 00, and limits integer literals to 4300 digits.
         boolean octalLooking =
                 !fraction && digits.length() > 1 && digits.startsWith("0") && !isZero(digits);
         return octalLooking || digits.length() > 4000
@@ -98,7 +100,7 @@ final class PythonNumber {
         return digits.chars().allMatch(c -> c == '0');
     }
 
-    /** The end of a run of digits, with single underscores between them. */
+    /** Returns the end offset of a run of digits, which may contain single underscores. */
     private static int digits(String text, int from, int radix) {
         int at = from;
         while (at < text.length()) {

@@ -11,11 +11,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Values as Python prints them, because {@code ansible-inventory} does: as JSON with sorted keys
- * and four blanks, and as {@code str()} for the graph. Secrets are masked.
+ * Prints values as Python does, to match {@code ansible-inventory}: as JSON with sorted keys and
+ * four-space indentation, or as {@code str()} for the graph. Secrets are masked.
  */
 final class PythonPrinter {
-    /** Python sorts text by code points, Java by UTF-16 units. */
+    /** Python sorts strings by code point, Java by UTF-16 code unit. */
     static final Comparator<String> BY_CODE_POINTS =
             (a, b) -> {
                 int[] left = a.codePoints().toArray();
@@ -37,11 +37,11 @@ final class PythonPrinter {
             case Value.Items(List<Value> items) when items.isEmpty() -> out.append("[]");
             case Value.Items(List<Value> items) -> {
                 out.append('[');
-                String between = "";
+                String separator = "";
                 for (Value item : items) {
-                    line(out.append(between), depth + 1);
+                    line(out.append(separator), depth + 1);
                     json(item, depth + 1, out);
-                    between = ",";
+                    separator = ",";
                 }
                 line(out, depth);
                 out.append(']');
@@ -49,13 +49,13 @@ final class PythonPrinter {
             case Value.Fields fields when fields.fields().isEmpty() -> out.append("{}");
             case Value.Fields fields -> {
                 out.append('{');
-                String between = "";
+                String separator = "";
                 for (Map.Entry<String, Value> field : sorted(fields)) {
-                    line(out.append(between), depth + 1);
+                    line(out.append(separator), depth + 1);
                     quoted(field.getKey(), out);
                     out.append(": ");
                     json(field.getValue(), depth + 1, out);
-                    between = ",";
+                    separator = ",";
                 }
                 line(out, depth);
                 out.append('}');
@@ -107,14 +107,19 @@ final class PythonPrinter {
         return number(decimal);
     }
 
-    /** Python's whole numbers have no end; ours of more than 64 bits are decimals. */
+    /**
+     * Python integers are unbounded; those beyond 64 bits are stored as decimals but printed as
+     * integers.
+     */
     private static String number(Value.Decimal decimal) {
         return YamlScalarRules.whole(decimal.written())
                 .map(BigInteger::toString)
                 .orElseGet(() -> decimal(decimal.number()));
     }
 
-    /** The shortest digits that read back as the number, in Python's choice of notation. */
+    /**
+     * Formats a number with the shortest digits that round-trip, in the notation Python would use.
+     */
     static String decimal(double number) {
         if (Double.isNaN(number)) {
             return "nan";
@@ -142,7 +147,7 @@ final class PythonPrinter {
                 + Math.abs(exponent);
     }
 
-    /** The result of {@code str()}: text as it is. */
+    /** Formats a value like {@code str()}, which leaves a string unquoted. */
     static String text(Value value) {
         if (value instanceof Value.Text(String text)) {
             return text;
@@ -163,20 +168,20 @@ final class PythonPrinter {
             case Value.Scalar scalar -> reprText(scalar.written(), out);
             case Value.Items(List<Value> items) -> {
                 out.append('[');
-                String between = "";
+                String separator = "";
                 for (Value item : items) {
-                    repr(item, out.append(between));
-                    between = ", ";
+                    repr(item, out.append(separator));
+                    separator = ", ";
                 }
                 out.append(']');
             }
             case Value.Fields fields -> {
                 out.append('{');
-                String between = "";
+                String separator = "";
                 for (Map.Entry<String, Value> field : fields.fields().entrySet()) {
-                    reprText(field.getKey(), out.append(between));
+                    reprText(field.getKey(), out.append(separator));
                     repr(field.getValue(), out.append(": "));
-                    between = ", ";
+                    separator = ", ";
                 }
                 out.append('}');
             }

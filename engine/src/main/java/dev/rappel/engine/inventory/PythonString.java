@@ -2,12 +2,12 @@ package dev.rappel.engine.inventory;
 
 import java.util.Optional;
 
-/** A string as Python writes it: prefixes, four kinds of quotes, escapes. */
+/** Parses a Python string literal, including prefixes, all four quote styles and escapes. */
 final class PythonString {
     /**
-     * @param text its characters
-     * @param bytes whether it is a byte string, which cannot be joined with others
-     * @param end the offset behind it
+     * @param text the decoded content
+     * @param bytes whether it is a bytes literal, which cannot be concatenated with a string
+     * @param end the offset just after the literal
      */
     record Found(String text, boolean bytes, int end) {}
 
@@ -26,7 +26,7 @@ final class PythonString {
         this.quote = quote;
     }
 
-    /** The string whose prefix or quote begins here; empty if Python would not read it. */
+    /** Parses the literal at the given offset, or returns empty if Python would reject it. */
     static Optional<Found> at(String text, int begin) {
         boolean raw = false;
         boolean bytes = false;
@@ -47,10 +47,10 @@ final class PythonString {
     private Optional<Found> read() {
         while (at < text.length()) {
             if (text.startsWith(quote, at)) {
-                boolean whole =
+                boolean valid =
                         out.chars().allMatch(c -> !bytes || c < 128)
                                 && out.codePoints().noneMatch(PythonString::isSurrogate);
-                return whole
+                return valid
                         ? Optional.of(new Found(out.toString(), bytes, at + quote.length()))
                         : Optional.empty();
             }
@@ -87,21 +87,21 @@ final class PythonString {
                 return hex(2);
             }
             case 'u' -> {
-                return bytes ? kept(c) : hex(4);
+                return bytes ? keepBackslash(c) : hex(4);
             }
             case 'U' -> {
-                return bytes ? kept(c) : hex(8);
+                return bytes ? keepBackslash(c) : hex(8);
             }
             case 'N' -> {
-                return bytes ? kept(c) : named();
+                return bytes ? keepBackslash(c) : named();
             }
-            default -> kept(c);
+            default -> keepBackslash(c);
         }
         return true;
     }
 
-    /** An escape that is none keeps its backslash. */
-    private boolean kept(char c) {
+    /** An unrecognised escape keeps its backslash. */
+    private boolean keepBackslash(char c) {
         out.append('\\').append(c);
         return true;
     }

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The connection variables that hold passwords, by their names in Ansible's ssh, sudo and su
- * plugins. Whatever file they stand in, their values are secret.
+ * The password variables of Ansible's ssh, sudo and su plugins. Their values are secret wherever
+ * they are defined.
  */
 final class SecretConnectionVariables {
     private static final Set<String> NAMES =
@@ -36,7 +36,7 @@ final class SecretConnectionVariables {
         return NAMES.contains(name);
     }
 
-    /** Keeps a secret out of every diagnostic that shows its line. */
+    /** Masks a password in any diagnostic that quotes its line. */
     static void hide(String name, SourceSpan value) {
         if (NAMES.contains(name)) {
             value.source().hide(value.start(), value.end());
@@ -44,8 +44,8 @@ final class SecretConnectionVariables {
     }
 
     /**
-     * Hides what follows a secret's name up to the end of the line, for texts that could not be
-     * taken apart yet.
+     * Masks everything from a password variable's name to the end of its line. Used for input that
+     * could not be parsed.
      */
     static void hideLines(SourceText source) {
         String text = source.text();

@@ -4,25 +4,25 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 
 /**
- * The places of a text's parts in the file that it came from: the text may have been unquoted or
- * unescaped since.
+ * Maps offsets in a string to positions in its source file. They can differ because of unquoting or
+ * unescaping.
  */
 @FunctionalInterface
 public interface TextPositions {
-    /** The place of the characters from {@code from} up to but without {@code to}. */
+    /** Returns the span from {@code from} (inclusive) to {@code to} (exclusive). */
     SourceSpan at(int from, int to);
 
-    /** Positions in a text that stands in the file as it is. */
+    /** Returns the mapping for a string that appears verbatim in its file. */
     static TextPositions of(SourceSpan span) {
         return span::part;
     }
 
-    /** Positions in a text that is a source of its own, such as a word of the command line. */
+    /** Returns the mapping for a string that is its own source, such as a command-line argument. */
     static TextPositions of(SourceText source) {
         return source::span;
     }
 
-    /** Positions in a text of which only the place as a whole is known. */
+    /** Returns a mapping of every range to the whole span, for when exact positions are unknown. */
     static TextPositions whole(SourceSpan span) {
         return (_, _) -> span;
     }

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Groups that an INI file names as children, or gives variables, without defining them. Another
- * file may do so, before or after: a folder's {@code groups} is read before its {@code hosts}.
+ * Groups that an INI file lists as children or sets variables on without defining them. Any other
+ * file may define them: in a directory, {@code groups} is read before {@code hosts}.
  */
 final class UndefinedGroups {
     /**
-     * One such group.
+     * A reference to an undefined group.
      *
-     * @param variables whether it was given variables, and not named as a child
-     * @param parents the groups that have it as a child
+     * @param variables true if the reference sets variables, false if it lists a child
+     * @param parents the groups that list it as a child
      */
     record Mention(String name, SourceSpan place, boolean variables, List<DraftGroup> parents) {}
 
@@ -27,7 +27,9 @@ final class UndefinedGroups {
         mentions.add(mention);
     }
 
-    /** Links the groups that some file defined and reports the others, after the last file. */
+    /**
+     * Links the groups that were eventually defined and reports the rest. Call after the last file.
+     */
     void settle(InventoryDraft draft) {
         Set<String> missing =
                 mentions.stream()
@@ -50,8 +52,8 @@ final class UndefinedGroups {
                 Diagnostic.error(
                         InventoryErrorCode.UNDEFINED_GROUP,
                         mention.variables()
-                                ? "variables for a group `" + name + "` that is not defined"
-                                : "there is no group `" + name + "`",
+                                ? "variables are set for group `" + name + "`, which is not defined"
+                                : "undefined group `" + name + "`",
                         mention.place());
         for (String close : draft.names.closest(name, draft.groups.keySet())) {
             if (!missing.contains(close)) {
@@ -59,6 +61,6 @@ final class UndefinedGroups {
             }
         }
         draft.problems.add(
-                undefined.help("define it with `[" + name + "]`, in this file or in another one"));
+                undefined.help("define it with `[" + name + "]`, in this or another file"));
     }
 }

@@ -11,70 +11,67 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file of variables: one YAML or JSON mapping from names to values. This is what stands in {@code
- * group_vars/}, {@code host_vars/}, behind {@code -e @} and in a play's {@code vars_files}.
+ * Reads a variable file: a YAML or JSON mapping from names to values, as used by {@code
+ * group_vars/}, {@code host_vars/}, {@code -e @FILE} and {@code vars_files}.
  */
 public final class VariableFile {
     private VariableFile() {}
 
-    /** The variables in a file; what is wrong with it is reported. An empty file has none. */
+    /** Reads the variables in a file and reports its errors. An empty file has no variables. */
     public static List<InventoryVariable> read(Path file, DiagnosticCollector problems) {
         return InventoryYamlParser.source(file, problems)
                 .map(source -> read(source, problems))
                 .orElse(List.of());
     }
 
-    /**
-     * Keeps the values of passwords out of every diagnostic that shows a line of this text, for
-     * what is no YAML.
-     */
+    /** Masks passwords in any diagnostic that quotes this source. For input that is not YAML. */
     public static void hidePasswords(SourceText source) {
         SecretConnectionVariables.hideLines(source);
     }
 
-    /** The variables in a text. */
+    /** Reads the variables in an in-memory source. */
     public static List<InventoryVariable> read(SourceText source, DiagnosticCollector problems) {
         if (InventoryYamlParser.isEmpty(source)) {
             return List.of();
         }
         DiagnosticCollector found = new DiagnosticCollector();
         Optional<YamlNode> root = InventoryYamlParser.read(source, found);
-        found.sorted().stream().map(VariableFile::asAnsibleTakesIt).forEach(problems::add);
+        found.sorted().stream().map(VariableFile::tolerateDuplicateKey).forEach(problems::add);
         if (root.isEmpty()) {
             return List.of();
         }
         return switch (root.get()) {
             case YamlNode.Mapping mapping -> variables(mapping, problems);
             case YamlNode.Scalar scalar when InventoryYamlParser.isNothing(scalar) -> List.of();
-            case YamlNode.Scalar scalar -> wrong(source, scalar, problems);
-            case YamlNode.Sequence sequence -> wrong(source, sequence, problems);
+            case YamlNode.Scalar scalar -> reportNotMapping(source, scalar, problems);
+            case YamlNode.Sequence sequence -> reportNotMapping(source, sequence, problems);
         };
     }
 
-    /** Ansible warns of a name that stands twice, so many projects have one. */
-    private static Diagnostic asAnsibleTakesIt(Diagnostic found) {
+    /** Downgrades a duplicate key to a warning. Ansible only warns, so many projects have one. */
+    private static Diagnostic tolerateDuplicateKey(Diagnostic found) {
         return found.code() == YamlErrorCode.DUPLICATE_KEY
-                ? found.asWarning().note("the last one counts")
+                ? found.asWarning().note("the last value is used")
                 : found;
     }
 
-    private static List<InventoryVariable> wrong(
+    private static List<InventoryVariable> reportNotMapping(
             SourceText source, YamlNode node, DiagnosticCollector problems) {
         problems.add(
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_VARS_FILE,
-                                "`" + source.name() + "` does not hold variables",
+                                "`" + source.name() + "` is not a variable file",
                                 InventoryYamlParser.begin(node))
                         .note(
-                                "a file of variables is a mapping, and this is "
+                                "a variable file must be a mapping, but this is "
                                         + (node instanceof YamlNode.Sequence
                                                 ? "a list"
                                                 : "a single value"))
-                        .help("write `name: value`, one a line"));
+                        .help("write one `name: value` per line"));
         return List.of();
     }
 
-    /** The entries of a mapping as variables; a name that is not text is reported. */
+    /** Converts the entries of a mapping to variables, and reports names that are not strings. */
     static List<InventoryVariable> variables(
             YamlNode.Mapping mapping, DiagnosticCollector problems) {
         List<InventoryVariable> variables = new ArrayList<>();

@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Variables in layers, the weakest first. A stronger layer replaces a name wholly: mappings are
- * never merged, as in Ansible. Immutable; layers are shared between hosts, not copied.
+ * Layers of variables in ascending order of precedence. As in Ansible, a higher layer replaces a
+ * value entirely; mappings are never merged. Immutable, and layers are shared between hosts.
  */
 public final class VariableLayers {
     private static final VariableLayers EMPTY = new VariableLayers(List.of());
 
-    /** The variables that one place defines, in the order in which it does. */
+    /** The variables from one origin, in definition order. */
     public record Layer(VariableOrigin origin, SequencedMap<String, InventoryVariable> variables) {
         public Layer {
             variables = Collections.unmodifiableSequencedMap(variables);
         }
 
-        /** A layer of these, the last of equal names winning. */
+        /** Creates a layer. If a name repeats, the last definition wins. */
         public static Layer of(VariableOrigin origin, List<InventoryVariable> variables) {
             SequencedMap<String, InventoryVariable> byName = new LinkedHashMap<>();
             variables.forEach(variable -> byName.put(variable.name(), variable));
@@ -29,7 +29,7 @@ public final class VariableLayers {
         }
     }
 
-    /** One definition of a name, with the kind of place that it stands in. */
+    /** A variable definition and its origin. */
     public record Definition(VariableOrigin origin, InventoryVariable variable) {}
 
     private final List<Layer> layers;
@@ -46,7 +46,7 @@ public final class VariableLayers {
         return new VariableLayers(List.copyOf(layers));
     }
 
-    /** Adds a layer that wins over all others. */
+    /** Returns a copy with the given layer at the highest precedence. */
     public VariableLayers with(Layer stronger) {
         if (stronger.variables().isEmpty()) {
             return this;
@@ -56,7 +56,7 @@ public final class VariableLayers {
         return of(more);
     }
 
-    /** Adds a layer that all others win over. */
+    /** Returns a copy with the given layer at the lowest precedence. */
     public VariableLayers over(Layer weaker) {
         if (weaker.variables().isEmpty()) {
             return this;
@@ -70,7 +70,7 @@ public final class VariableLayers {
         return layers;
     }
 
-    /** The definition that wins. */
+    /** Returns the effective definition of a variable. */
     public Optional<Definition> find(String name) {
         for (Layer layer : layers.reversed()) {
             InventoryVariable variable = layer.variables().get(name);
@@ -85,7 +85,9 @@ public final class VariableLayers {
         return find(name).map(definition -> definition.variable().value());
     }
 
-    /** Every definition of a name, the weakest first: what is overridden, and by what. */
+    /**
+     * Returns every definition of a variable, including overridden ones, lowest precedence first.
+     */
     public List<Definition> definitions(String name) {
         List<Definition> found = new ArrayList<>();
         for (Layer layer : layers) {
@@ -97,7 +99,7 @@ public final class VariableLayers {
         return found;
     }
 
-    /** All names with the definitions that win. */
+    /** Returns the effective definition of every variable. */
     public SequencedMap<String, Definition> all() {
         SequencedMap<String, Definition> merged = new LinkedHashMap<>();
         for (Layer layer : layers) {
@@ -108,7 +110,7 @@ public final class VariableLayers {
         return merged;
     }
 
-    /** All names with the values that win. */
+    /** Returns the effective value of every variable. */
     public SequencedMap<String, Value> values() {
         SequencedMap<String, Value> merged = new LinkedHashMap<>();
         for (Layer layer : layers) {

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Checks the names of inventory variables. */
 final class VariableNameCheck {
-    /** Set by the engine itself; a value given in a file would silently not count. */
+    /** Variables set by the engine. A value from a file would be silently ignored. */
     static final Set<String> BUILT_IN =
             Set.of(
                     "inventory_hostname",
@@ -21,21 +21,21 @@ final class VariableNameCheck {
 
     private VariableNameCheck() {}
 
-    /** Warns of a name that no expression can use or that the engine sets itself. */
-    static void check(String name, SourceSpan place, DiagnosticCollector problems) {
+    /** Warns about a name that is built in or is not a valid identifier. */
+    static void check(String name, SourceSpan span, DiagnosticCollector problems) {
         if (BUILT_IN.contains(name)) {
             problems.add(
                     Diagnostic.warning(
                                     InventoryErrorCode.BAD_VARIABLE_NAME,
-                                    "`" + name + "` is set by the engine; this value is not used",
-                                    place)
-                            .help("give the variable another name"));
+                                    "`" + name + "` is a built-in variable; this value is ignored",
+                                    span)
+                            .help("rename the variable"));
         } else if (!isIdentifier(name)) {
             problems.add(
                     Diagnostic.warning(
                                     InventoryErrorCode.BAD_VARIABLE_NAME,
-                                    "no expression can use a variable called `" + name + "`",
-                                    place)
+                                    "expressions cannot refer to a variable named `" + name + "`",
+                                    span)
                             .help("use letters, digits and `_`, and begin with a letter"));
         }
     }

@@ -1,14 +1,14 @@
 package dev.rappel.engine.inventory;
 
 /**
- * The kind of place that defined a layer of variables, from the weakest to the strongest.
+ * Where a layer of variables was defined.
  *
- * @param of the group or host, the file, the play or task that it belongs to; may be empty
+ * @param of the name of the group, host, file, play or task; may be empty
  */
 public record VariableOrigin(Kind kind, String of) {
-    /** The kinds of origin in Ansible's order of precedence: a later one wins. */
+    /** The kinds of origin, in Ansible's ascending order of precedence. */
     public enum Kind {
-        /** Used by a play where nothing else defines a name. */
+        /** A play's defaults, used when nothing else defines the variable. */
         DEFAULTS("defaults of the play"),
         /** {@code [web:vars]} or {@code vars:} in an inventory. */
         GROUP("group"),
@@ -18,13 +18,13 @@ public record VariableOrigin(Kind kind, String of) {
         HOST("host"),
         /** {@code host_vars/} beside the inventory or the playbook. */
         HOST_FILE("host_vars of"),
-        /** {@code inventory_hostname} and the like, which nobody can set. */
+        /** Read-only variables such as {@code inventory_hostname}. */
         BUILT_IN("built in"),
         PLAY("vars of the play"),
         PLAY_FILE("vars_files"),
         TASK("vars of the task"),
         REGISTERED("registered by"),
-        /** {@code vars} beside {@code include_tasks}. */
+        /** The {@code vars} of an {@code include_tasks}. */
         INCLUDE("vars of include_tasks"),
         EXTRA("-e");
 
@@ -35,7 +35,9 @@ public record VariableOrigin(Kind kind, String of) {
         }
     }
 
-    /** The origin in words, for notes: {@code group web}, {@code host_vars of db1}. */
+    /**
+     * Describes the origin for diagnostics, such as {@code group web} or {@code host_vars of db1}.
+     */
     @Override
     public String toString() {
         return of.isEmpty() ? kind.words : kind.words + " " + of;

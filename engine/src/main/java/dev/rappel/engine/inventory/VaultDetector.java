@@ -14,14 +14,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Recognises what ansible-vault encrypted. */
+/** Detects files and values encrypted with ansible-vault. */
 public final class VaultDetector {
     /** The beginning of encrypted files and values. */
     static final String HEADER = "$ANSIBLE_VAULT;";
 
     private VaultDetector() {}
 
-    /** Whether a text is not encrypted; one that is gets an error. */
+    /** Returns true if the source is not encrypted; otherwise reports an error. */
     public static boolean isClear(SourceText source, DiagnosticCollector problems) {
         if (!source.text().startsWith(HEADER)) {
             return true;
@@ -31,7 +31,7 @@ public final class VaultDetector {
                                 InventoryErrorCode.ENCRYPTED,
                                 "`" + source.name() + "` is encrypted with ansible-vault",
                                 source.span(0, HEADER.length() - 1))
-                        .note("encrypted files are not read")
+                        .note("encrypted files are not supported")
                         .help(
                                 "decrypt it (`ansible-vault decrypt`) into a file that only you can read,"
                                         + " and mark its secrets with `!secret`"));
@@ -39,17 +39,17 @@ public final class VaultDetector {
     }
 
     /**
-     * The error for a file that a host is to get and that is encrypted: Ansible decrypts such files
-     * when it copies them, and here the host would get what nothing there can read.
+     * Returns an error if a file to be uploaded is encrypted. Ansible decrypts such files when it
+     * copies them, whereas Rappel would upload the ciphertext.
      */
-    public static Optional<Diagnostic> inFile(Path file, SourceSpan place) {
+    public static Optional<Diagnostic> inFile(Path file, SourceSpan span) {
         return isEncrypted(file)
                 ? Optional.of(
                         Diagnostic.error(
                                         InventoryErrorCode.ENCRYPTED,
                                         "`" + file + "` is encrypted with ansible-vault",
-                                        place)
-                                .note("the host would get it as it is")
+                                        span)
+                                .note("the host would receive it still encrypted")
                                 .help(
                                         "decrypt it into a file that only you can read:"
                                                 + " `ansible-vault decrypt --output FILE "
@@ -66,7 +66,7 @@ public final class VaultDetector {
         try (InputStream in = Files.newInputStream(file)) {
             return Arrays.equals(in.readNBytes(header.length), header);
         } catch (IOException e) {
-            // Whoever reads it says so.
+            // The error is reported when the file is read.
             return false;
         }
     }

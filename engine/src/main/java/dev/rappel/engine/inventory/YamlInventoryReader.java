@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ansible's YAML inventories, and JSON in the same form: a mapping from groups to {@code hosts},
- * {@code vars} and {@code children}.
+ * Reads Ansible's YAML inventory format and its JSON equivalent: a mapping from groups to {@code
+ * hosts}, {@code vars} and {@code children}.
  */
 final class YamlInventoryReader {
-    private static final List<String> WORDS = List.of("hosts", "vars", "children");
+    private static final List<String> GROUP_KEYS = List.of("hosts", "vars", "children");
 
     private final InventoryDraft draft;
     private final DiagnosticCollector problems;
@@ -29,7 +29,8 @@ final class YamlInventoryReader {
     }
 
     /**
-     * @param named whether the user names the file itself; a folder of inventories may have others
+     * @param named whether the user passed the file itself; a directory may also contain unrelated
+     *     files
      */
     static void read(SourceText source, InventoryDraft draft, boolean named) {
         if (InventoryYamlParser.isEmpty(source)) {
@@ -40,13 +41,13 @@ final class YamlInventoryReader {
     }
 
     private void root(SourceText source, YamlNode node) {
-        if (!named && isSomethingElse(node)) {
+        if (!named && isUnrelatedFile(node)) {
             problems.add(
                     Diagnostic.warning(
                                     InventoryErrorCode.KIND_REFUSED,
-                                    "`" + source.name() + "` is no inventory and is left out",
+                                    "`" + source.name() + "` is not an inventory and is skipped",
                                     InventoryYamlParser.begin(node))
-                            .note("nothing in it has `hosts`, `children` or `vars`"));
+                            .note("it has no `hosts`, `children` or `vars` key"));
             return;
         }
         if (!(node instanceof YamlNode.Mapping mapping)) {
@@ -55,15 +56,15 @@ final class YamlInventoryReader {
                 problems.add(
                         Diagnostic.error(
                                         InventoryErrorCode.BAD_STRUCTURE,
-                                        "an inventory in YAML is a mapping from groups",
+                                        "a YAML inventory must be a mapping of groups",
                                         InventoryYamlParser.begin(node))
                                 .note(
                                         "this is "
                                                 + (node instanceof YamlNode.Sequence
                                                         ? "a list"
-                                                        : "text"))
+                                                        : "a string"))
                                 .help(
-                                        "write `all:`, below it `hosts:`, and below that one host a line"));
+                                        "write `all:`, then `hosts:` under it, then one host per line"));
             }
             return;
         }
@@ -80,10 +81,10 @@ final class YamlInventoryReader {
                                             + name
                                             + "`",
                                     plugin.get().key().span())
-                            .note("plugins are programs of Ansible and are not run")
+                            .note("Ansible inventory plugins are not supported")
                             .help(
-                                    "save what the plugin finds: `ansible-inventory -i "
-                                            + (named ? source.name() : folderOf(source))
+                                    "export the plugin's result: `ansible-inventory -i "
+                                            + (named ? source.name() : directoryOf(source))
                                             + " --list --export --yaml > hosts.yml`"));
             return;
         }
@@ -100,23 +101,29 @@ final class YamlInventoryReader {
                 .forEach(this::group);
     }
 
-    /** A plugin such as {@code constructed} works on what the files beside its own say. */
-    private static String folderOf(SourceText source) {
-        Path folder = Path.of(source.name()).getParent();
-        return folder == null ? "." : folder.toString();
+    /**
+     * Returns the file's directory, since plugins such as {@code constructed} depend on
+     * neighbouring files.
+     */
+    private static String directoryOf(SourceText source) {
+        Path directory = Path.of(source.name()).getParent();
+        return directory == null ? "." : directory.toString();
     }
 
-    /** Kubespray keeps patches of Kubernetes objects there, for one. */
-    private static boolean isSomethingElse(YamlNode node) {
+    /**
+     * Whether the file is unrelated YAML, such as the Kubernetes patches that Kubespray keeps in
+     * inventory directories.
+     */
+    private static boolean isUnrelatedFile(YamlNode node) {
         return switch (node) {
             case YamlNode.Mapping mapping ->
                     mapping.entry("plugin").isEmpty()
                             && mapping.entries().stream()
                                     .noneMatch(e ->
-                                            e.value() instanceof YamlNode.Mapping below
-                                                    && WORDS.stream()
-                                                            .anyMatch(w ->
-                                                                    below.entry(w).isPresent()))
+                                            e.value() instanceof YamlNode.Mapping body
+                                                    && GROUP_KEYS.stream()
+                                                            .anyMatch(
+                                                                    w -> body.entry(w).isPresent()))
                             && mapping.entries().stream()
                                     .anyMatch(e ->
                                             e.value() instanceof YamlNode.Scalar scalar
@@ -127,21 +134,20 @@ final class YamlInventoryReader {
     }
 
     /**
-     * Whether an entry only holds anchors for others to merge: its name begins with {@code x-}, as
-     * in Compose files, and it has no hosts that would be lost.
+     * Whether an entry only holds YAML anchors: its name starts with {@code x-}, as in Compose
+     * files, and it has no hosts or children.
      */
     private static boolean holdsAnchors(YamlNode.Entry entry) {
         return entry.key().text().startsWith("x-")
-                && !(entry.value() instanceof YamlNode.Mapping below
-                        && (below.entry("hosts").isPresent()
-                                || below.entry("children").isPresent()));
+                && !(entry.value() instanceof YamlNode.Mapping body
+                        && (body.entry("hosts").isPresent() || body.entry("children").isPresent()));
     }
 
-    /** A group may get its variables in one file and its hosts in another. */
+    /** Whether a group is empty or has only variables. Its hosts may be in another file. */
     private static boolean isWithoutHosts(YamlNode group) {
         return isNothing(group)
-                || (group instanceof YamlNode.Mapping below
-                        && below.entries().stream().allMatch(e -> e.key().text().equals("vars")));
+                || (group instanceof YamlNode.Mapping body
+                        && body.entries().stream().allMatch(e -> e.key().text().equals("vars")));
     }
 
     private Optional<DraftGroup> group(YamlNode.Entry entry) {
@@ -169,49 +175,49 @@ final class YamlInventoryReader {
     }
 
     private void section(DraftGroup group, YamlNode.Entry section) {
-        String word = section.key().text();
-        if (!WORDS.contains(word)) {
+        String sectionName = section.key().text();
+        if (!GROUP_KEYS.contains(sectionName)) {
             Diagnostic unknown =
                     Diagnostic.error(
                                     InventoryErrorCode.UNKNOWN_KEY,
-                                    "a group has no `" + word + "`",
+                                    "unknown group key `" + sectionName + "`",
                                     section.key().span())
-                            .note("what is below it would not be read");
-            for (String close : draft.names.closest(word, WORDS)) {
+                            .note("its content would be ignored");
+            for (String close : draft.names.closest(sectionName, GROUP_KEYS)) {
                 unknown = unknown.help("did you mean `" + close + "`?");
             }
             boolean nested =
                     section.value() instanceof YamlNode.Mapping inner
                             && inner.entries().stream()
-                                    .anyMatch(e -> WORDS.contains(e.key().text()));
+                                    .anyMatch(e -> GROUP_KEYS.contains(e.key().text()));
             problems.add(
                     nested
-                            ? unknown.help("a group inside a group stands under `children:`")
-                            : unknown.help("a group has `hosts`, `vars` and `children`"));
+                            ? unknown.help("a nested group belongs under `children:`")
+                            : unknown.help("valid keys are `hosts`, `vars` and `children`"));
             return;
         }
         switch (section.value()) {
-            case YamlNode.Mapping mapping -> entries(group, word, mapping);
+            case YamlNode.Mapping mapping -> entries(group, sectionName, mapping);
             case YamlNode.Scalar scalar when InventoryYamlParser.isNothing(scalar) -> {}
-            case YamlNode.Scalar scalar when !word.equals("vars") ->
+            case YamlNode.Scalar scalar when !sectionName.equals("vars") ->
                     entry(
                             group,
-                            word,
+                            sectionName,
                             new YamlNode.Entry(
                                     scalar,
                                     new YamlNode.Scalar(
                                             "", YamlNode.Style.PLAIN, false, scalar.span())));
-            case YamlNode.Scalar scalar -> wrongSection(group, word, scalar);
-            case YamlNode.Sequence sequence -> wrongSection(group, word, sequence);
+            case YamlNode.Scalar scalar -> reportInvalidSection(group, sectionName, scalar);
+            case YamlNode.Sequence sequence -> reportInvalidSection(group, sectionName, sequence);
         }
     }
 
-    private void wrongSection(DraftGroup group, String word, YamlNode node) {
+    private void reportInvalidSection(DraftGroup group, String sectionName, YamlNode node) {
         problems.add(
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_STRUCTURE,
                                 "`"
-                                        + word
+                                        + sectionName
                                         + "` of group `"
                                         + group.name
                                         + "` must be a mapping, not "
@@ -220,25 +226,26 @@ final class YamlInventoryReader {
                                                 : "a single value"),
                                 InventoryYamlParser.begin(node))
                         .help(
-                                switch (word) {
+                                switch (sectionName) {
                                     case "hosts" ->
-                                            "write `web1:` and not `- web1`, one host a line";
-                                    case "vars" -> "write `name: value` and not `- name: value`";
-                                    default -> "write `web:` and not `- web`, one group a line";
+                                            "write `web1:` instead of `- web1`, one host per line";
+                                    case "vars" -> "write `name: value` instead of `- name: value`";
+                                    default ->
+                                            "write `web:` instead of `- web`, one group per line";
                                 }));
     }
 
-    private void entries(DraftGroup group, String word, YamlNode.Mapping mapping) {
-        if (word.equals("vars")) {
+    private void entries(DraftGroup group, String sectionName, YamlNode.Mapping mapping) {
+        if (sectionName.equals("vars")) {
             VariableFile.variables(mapping, problems)
                     .forEach(variable -> draft.set(group, variable));
         } else {
-            mapping.entries().forEach(e -> entry(group, word, e));
+            mapping.entries().forEach(e -> entry(group, sectionName, e));
         }
     }
 
-    private void entry(DraftGroup group, String word, YamlNode.Entry entry) {
-        if (word.equals("children")) {
+    private void entry(DraftGroup group, String sectionName, YamlNode.Entry entry) {
+        if (sectionName.equals("children")) {
             group(entry).ifPresent(child -> draft.child(group, child.name, entry.key().span()));
         } else {
             host(group, entry);
@@ -257,18 +264,18 @@ final class YamlInventoryReader {
                 hosts.forEach(host -> variables.forEach(variable -> draft.set(host, variable)));
             }
             case YamlNode.Scalar scalar when InventoryYamlParser.isNothing(scalar) -> {}
-            case YamlNode.Scalar scalar -> wrongHost(key, scalar);
-            case YamlNode.Sequence sequence -> wrongHost(key, sequence);
+            case YamlNode.Scalar scalar -> reportInvalidHost(key, scalar);
+            case YamlNode.Sequence sequence -> reportInvalidHost(key, sequence);
         }
     }
 
-    private void wrongHost(YamlNode.Scalar key, YamlNode value) {
+    private void reportInvalidHost(YamlNode.Scalar key, YamlNode value) {
         problems.add(
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_STRUCTURE,
                                 "the variables of host `" + key.text() + "` must be a mapping",
                                 InventoryYamlParser.begin(value))
-                        .help("write `name: value` lines below `" + key.text() + ":`, further in"));
+                        .help("write indented `name: value` lines under `" + key.text() + ":`"));
     }
 
     private static boolean isNothing(YamlNode node) {

@@ -67,7 +67,7 @@ final class AnsibleAgreementTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void what_list_prints_is_an_inventory_too(AnsibleCase of) {
+    void list_output_is_a_valid_inventory(AnsibleCase of) {
         String printed = of.expected("list.json");
         DiagnosticCollector problems = new DiagnosticCollector();
         // In YAML 1.1 a number with an exponent has a point.

@@ -35,7 +35,7 @@ final class ConnectionSettingsTest {
     }
 
     @Test
-    void a_host_says_where_it_is() {
+    void settings_come_from_host_variables() {
         ConnectionSettings connection = connection("w1");
         assertThat(connection.address()).isEqualTo("192.0.2.1");
         assertThat(connection.port()).hasValue(2222);
@@ -45,7 +45,7 @@ final class ConnectionSettingsTest {
     }
 
     @Test
-    void what_a_host_does_not_say_its_group_may() {
+    void settings_are_inherited_from_groups() {
         assertThat(connection("w3").user()).contains("fromgroup");
         assertThat(connection("w3").address()).isEqualTo("w3");
         assertThat(connection("w3").port()).isEmpty();
@@ -64,7 +64,7 @@ final class ConnectionSettingsTest {
     }
 
     @Test
-    void a_variable_knows_every_place_that_sets_it() {
+    void every_definition_of_a_variable_is_kept() {
         VariableLayers vars = inventory.vars(inventory.host("w1").orElseThrow());
         assertThat(vars.definitions("ansible_user"))
                 .extracting(d -> d.origin() + " at " + d.variable().span().at())
@@ -72,7 +72,7 @@ final class ConnectionSettingsTest {
     }
 
     @Test
-    void a_template_is_resolved_by_whoever_can() {
+    void a_template_is_resolved_by_the_given_renderer() {
         Inventory templated =
                 InventoryReader.read(new SourceText("h.ini", "h ansible_host={{ip}}\n"), problems);
         Host host = templated.host("h").orElseThrow();
@@ -94,7 +94,7 @@ final class ConnectionSettingsTest {
     }
 
     @Test
-    void a_host_s_key_need_not_be_known_where_the_inventory_says_so() {
+    void the_inventory_can_disable_host_key_checking() {
         Inventory unchecked =
                 InventoryReader.read(
                         new SourceText(
@@ -116,7 +116,7 @@ final class ConnectionSettingsTest {
 
     /** As in files that other programs write; an empty password would be tried and refused. */
     @Test
-    void a_login_that_is_empty_is_none() {
+    void empty_credentials_are_treated_as_unset() {
         Inventory empty =
                 InventoryReader.read(
                         new SourceText(

@@ -15,7 +15,7 @@ final class FileNamesTest {
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
     @Test
-    void variables_in_a_file_whose_name_cannot_be_read_are_not_passed_over() throws Exception {
+    void an_undecodable_file_name_is_reported() throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts"), "web1\n");
         Path variables = Files.createDirectory(folder.resolve("host_vars"));
         Process touch =
@@ -28,11 +28,11 @@ final class FileNamesTest {
                 .extracting(Diagnostic::title)
                 .singleElement()
                 .asString()
-                .startsWith("cannot read the name of `");
+                .startsWith("cannot decode the file name `");
     }
 
     @Test
-    void what_cannot_be_a_path_is_no_crash() {
+    void an_invalid_path_does_not_crash() {
         InventoryReader.read(List.of("a\0b", "", " "), problems);
         assertThat(problems.sorted())
                 .extracting(Diagnostic::code)
@@ -41,8 +41,7 @@ final class FileNamesTest {
     }
 
     @Test
-    void a_name_in_capitals_as_some_systems_write_it_is_still_that_of_a_yaml_file()
-            throws Exception {
+    void an_upper_case_yaml_extension_is_recognised() throws Exception {
         Path hosts = Files.writeString(folder.resolve("HOSTS.YML"), "all: {hosts: {web1: {}}}\n");
         Inventory inventory = InventoryReader.read(List.of(hosts.toString()), problems);
         assertThat(problems.sorted()).isEmpty();

@@ -35,7 +35,7 @@ final class GroupAndHostVarsReaderTest {
     }
 
     @Test
-    void a_mistake_in_it_is_told_once() throws IOException {
+    void an_error_in_it_is_reported_once() throws IOException {
         Files.writeString(folder.resolve("group_vars/all.yml"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");
         read();
         assertThat(problems.sorted())
@@ -44,7 +44,7 @@ final class GroupAndHostVarsReaderTest {
     }
 
     @Test
-    void its_variables_are_there() throws IOException {
+    void its_variables_are_loaded() throws IOException {
         Files.writeString(folder.resolve("group_vars/all.yml"), "port: 80\n");
         Inventory inventory = read();
         assertThat(inventory.hosts())

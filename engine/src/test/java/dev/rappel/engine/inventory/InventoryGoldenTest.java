@@ -110,7 +110,7 @@ final class InventoryGoldenTest {
     }
 
     @Test
-    void settings_of_ansible_that_lead_to_hosts_are_not_passed_over(@TempDir Path folder)
+    void connection_settings_in_ansible_cfg_give_a_warning(@TempDir Path folder)
             throws IOException {
         Files.writeString(
                 folder.resolve("ansible.cfg"),

@@ -77,7 +77,7 @@ final class InventoryModelTest {
     }
 
     @Test
-    void ranges_stand_for_every_combination_in_order() {
+    void ranges_expand_to_every_combination_in_order() {
         for (long seed = 0; seed < ROUNDS; seed++) {
             Random random = new Random(seed);
             String written = "h";
@@ -173,7 +173,7 @@ final class InventoryModelTest {
     // ---- patterns
 
     @Test
-    void patterns_add_then_keep_then_take_away() {
+    void patterns_add_then_intersect_then_exclude() {
         for (long seed = 0; seed < ROUNDS; seed++) {
             Random random = new Random(seed);
             World world = World.of(random);
@@ -247,7 +247,7 @@ final class InventoryModelTest {
     private record Setting(int level, int depth, int priority, String name, String value) {}
 
     @Test
-    void the_strongest_place_that_sets_a_variable_wins(@TempDir Path root) throws IOException {
+    void the_definition_with_the_highest_precedence_wins(@TempDir Path root) throws IOException {
         for (long seed = 0; seed < ROUNDS / 3; seed++) {
             Random random = new Random(seed);
             World world = World.of(random);

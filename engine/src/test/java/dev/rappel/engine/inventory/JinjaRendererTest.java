@@ -106,13 +106,13 @@ final class JinjaRendererTest {
                     {% endif %}
                     {% if ip %}x
                     """)
-    void what_is_not_known_stays_as_it_is(String template) {
+    void unsupported_templates_are_left_unchanged(String template) {
         assertThat(render(template)).isEqualTo(new Value.Text(template));
     }
 
     /** Each variable doubles the one before it, and a stack is used up by brackets. */
     @Test
-    void what_would_never_end_stays_as_it_is() {
+    void unbounded_templates_are_left_unchanged() {
         assertThat(render("{{ a3 }}")).isEqualTo(new Value.Text("xxxxxxxx"));
         Stream.of(
                         "{{ a30 }}",

@@ -87,7 +87,7 @@ final class OrdinaryInventoryTest {
 
     /** As kubespray leaves it, whose manual names the folder. */
     @Test
-    void a_folder_of_kubespray_has_its_hosts_and_no_others() throws IOException {
+    void a_kubespray_directory_yields_only_its_hosts() throws IOException {
         write("k/hosts.yaml", "etcd: {hosts: {node1: {ansible_host: 10.0.0.1}}}\n");
         write("k/group_vars/all/all.yml", "bin_dir: /usr/local/bin\n");
         write("k/credentials/kubeadm_certificate_key.creds", "0123456789abcdef\n");
@@ -108,7 +108,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void a_compiled_program_is_called_one() throws IOException {
+    void a_binary_is_reported_as_an_executable() throws IOException {
         Files.write(folder.resolve("terraform-inventory"), new byte[] {0x7f, 'E', 'L', 'F', 2, 0});
         files("terraform-inventory");
         assertThat(problems.sorted())
@@ -117,7 +117,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void an_address_of_ipv6_may_stand_in_brackets() {
+    void an_ipv6_address_may_be_bracketed() {
         Inventory inventory =
                 InventoryReader.read(
                         new SourceText("hosts", "e1 ansible_host=[2001:db8::1]\n"), problems);
@@ -128,7 +128,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void who_names_what_hosts_are_numbered_by_means_a_group() {
+    void numbered_hosts_are_not_suggested_for_their_prefix() {
         Inventory inventory =
                 InventoryReader.read(new SourceText("hosts", "[kv]\netcd1\netcd2\n"), problems);
         assertThat(hosts(inventory, "etcd")).isEmpty();
@@ -152,7 +152,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void what_is_encrypted_is_in_the_way_only_where_it_is_needed() throws IOException {
+    void an_encrypted_value_is_an_error_only_when_used() throws IOException {
         String vault = "!vault |\n      $ANSIBLE_VAULT;1.1;AES256\n      6231\n";
         write(
                 "hosts.yml",
@@ -179,7 +179,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void a_variable_that_stands_twice_in_its_file_has_its_last_value() throws IOException {
+    void a_duplicate_variable_has_its_last_value() throws IOException {
         write("hosts", "h1\n");
         write("group_vars/all.yml", "port: 1\nother: 2\nport: 3\n");
         Inventory inventory = files("hosts");
@@ -204,7 +204,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void a_plugin_in_a_folder_is_run_with_the_whole_folder() throws IOException {
+    void the_help_for_a_plugin_names_its_whole_directory() throws IOException {
         write("inv/hosts.yml", "all: {hosts: {h1: }}\n");
         write("inv/groups.yml", "plugin: constructed\n");
         files("inv");
@@ -215,7 +215,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void marks_of_ansible_in_what_it_printed_are_no_values() {
+    void ansible_tag_wrappers_are_unwrapped() {
         Inventory inventory =
                 yaml(
                         """
@@ -234,7 +234,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void a_program_that_left_out_the_variables_of_hosts_is_told_from_a_mistake() {
+    void script_output_without_host_variables_gets_its_own_error() {
         yaml("{\"etcd\": {\"hosts\": [\"h1\", \"h2\"]}}");
         assertThat(problems.sorted())
                 .singleElement()
@@ -242,7 +242,7 @@ final class OrdinaryInventoryTest {
     }
 
     @Test
-    void what_else_lies_in_a_folder_of_inventories_is_left_out() throws IOException {
+    void unrelated_files_in_an_inventory_directory_are_skipped() throws IOException {
         write("inv/hosts", "[etcd]\ne1\n");
         write("inv/list", "e2\ne3\n");
         write("inv/README", "This folder holds the inventory.\n");
