@@ -3,37 +3,37 @@ package dev.rappel.cli;
 import java.util.List;
 import java.util.Optional;
 
-/** Words of {@code ansible-playbook} and their equivalents here. */
+/** Maps {@code ansible-playbook} options to their Rappel equivalents. */
 final class AnsibleOptionHints {
     private AnsibleOptionHints() {}
 
     /**
-     * Suggests a command in place of an unknown first word.
+     * Returns a hint for the first unrecognised argument.
      *
-     * @param unmatched the words that no command or option took
+     * @param unmatched the arguments that matched no command or option
      */
     static Optional<String> instead(List<String> unmatched) {
         return unmatched.stream().findFirst().flatMap(AnsibleOptionHints::instead);
     }
 
-    private static Optional<String> instead(String word) {
-        String option = word.replaceFirst("=.*", "");
+    private static Optional<String> instead(String argument) {
+        String option = argument.replaceFirst("=.*", "");
         return Optional.ofNullable(
                 switch (option) {
                     case "--check", "-C" -> "`rappel plan` shows what a run would do";
-                    case "--diff", "-D" -> "leave it out: differences of files are always shown";
-                    case "--syntax-check" -> "`rappel check` reads the files alone";
+                    case "--diff", "-D" -> "omit it: file diffs are always shown";
+                    case "--syntax-check" ->
+                            "`rappel check` validates the files without connecting";
                     case "--list-tasks", "--list-tags" ->
-                            "`rappel plan` shows the tasks that have something to do, with `-v` all";
+                            "`rappel plan` shows the tasks that would make changes; add `-v` to see all tasks";
                     case "--list-hosts" -> "`rappel inventory --list-hosts` shows the hosts";
                     case "--start-at-task", "--step" ->
-                            "run all of it: hosts that are up to date stay as they are";
+                            "run the whole playbook: hosts that are up to date are left unchanged";
                     case "--vault-password-file", "--vault-id", "--ask-vault-pass" ->
-                            "keep the values in a file that is not shared, marked `!secret`, and"
-                                    + " give it with `-e @FILE`";
+                            "keep the values in a private file, tag them `!secret`, and pass the file with `-e @FILE`";
                     default ->
-                            word.endsWith(".yml") || word.endsWith(".yaml")
-                                    ? "say what to do with it: `rappel plan " + word + "`"
+                            argument.endsWith(".yml") || argument.endsWith(".yaml")
+                                    ? "specify a command: `rappel plan " + argument + "`"
                                     : null;
                 });
     }

@@ -11,66 +11,67 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines that a person types, each for the question that stands there when it comes. Reading
- * from a terminal cannot be interrupted: who gives up waiting leaves a thread that still reads, and
- * the next question takes it over. One question at a time.
+ * Reads lines from the terminal and delivers each to the prompt that is active when it arrives. A
+ * terminal read cannot be interrupted, so a prompt that times out leaves its reader thread running,
+ * and the next prompt reuses it. Supports one prompt at a time.
  */
 final class AnswerReader {
-    private final Supplier<@Nullable String> reading;
-    private Optional<CompletableFuture<Optional<String>>> asking = Optional.empty();
-    private boolean reads;
+    private final Supplier<@Nullable String> lineSource;
+    private Optional<CompletableFuture<Optional<String>>> pendingAnswer = Optional.empty();
+    private boolean readerRunning;
 
     /**
-     * @param reading reads one line; null at the end of the input
+     * @param lineSource reads one line, or returns null at end of input
      */
-    AnswerReader(Supplier<@Nullable String> reading) {
-        this.reading = reading;
+    AnswerReader(Supplier<@Nullable String> lineSource) {
+        this.lineSource = lineSource;
     }
 
     /**
-     * The next line; empty at the end of the input.
+     * Returns the next line, or empty at end of input.
      *
-     * @throws TimeoutException when none came in time
+     * @throws TimeoutException if no line arrives in time
      */
-    Optional<String> next(Optional<Duration> deadline)
+    Optional<String> next(Optional<Duration> timeout)
             throws InterruptedException, TimeoutException {
         CompletableFuture<Optional<String>> line = new CompletableFuture<>();
         listen(line);
         try {
-            return deadline.isPresent()
-                    ? line.get(deadline.get().toMillis(), TimeUnit.MILLISECONDS)
+            return timeout.isPresent()
+                    ? line.get(timeout.get().toMillis(), TimeUnit.MILLISECONDS)
                     : line.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause());
         } finally {
-            forget();
+            clearPendingAnswer();
         }
     }
 
     private synchronized void listen(CompletableFuture<Optional<String>> line) {
-        asking = Optional.of(line);
-        if (!reads) {
-            reads = true;
-            Thread.ofPlatform().daemon().name("typed lines").start(this::read);
+        pendingAnswer = Optional.of(line);
+        if (!readerRunning) {
+            readerRunning = true;
+            Thread.ofPlatform().daemon().name("terminal reader").start(this::read);
         }
     }
 
-    private synchronized void forget() {
-        asking = Optional.empty();
+    private synchronized void clearPendingAnswer() {
+        pendingAnswer = Optional.empty();
     }
 
     private void read() {
         try {
-            Optional<String> line = Optional.ofNullable(reading.get());
-            end(asked -> asked.complete(line));
-        } catch (RuntimeException | Error broken) {
-            end(asked -> asked.completeExceptionally(broken));
+            Optional<String> line = Optional.ofNullable(lineSource.get());
+            completePrompt(answer -> answer.complete(line));
+        } catch (RuntimeException | Error e) {
+            completePrompt(answer -> answer.completeExceptionally(e));
         }
     }
 
-    /** Ends the present question; a line that comes while nobody asks answers nothing. */
-    private synchronized void end(Consumer<CompletableFuture<Optional<String>>> how) {
-        reads = false;
-        asking.ifPresent(how);
+    /** Completes the active prompt. A line that arrives when no prompt is active is discarded. */
+    private synchronized void completePrompt(
+            Consumer<CompletableFuture<Optional<String>>> completion) {
+        readerRunning = false;
+        pendingAnswer.ifPresent(completion);
     }
 }

@@ -12,14 +12,14 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * Repeats below a plan why it cannot be run: the plan's own mark is often more than a screen above.
- * Only the first task that is blocked is told: what stands in its way is mostly in the way of all
- * that follow.
+ * Summarises why a plan is blocked. It is printed below the plan because the blocked task has often
+ * scrolled off the screen. Only the first blocked task is reported, since its blocker usually
+ * affects all later tasks too.
  */
 final class BlockedPlanText {
     private final SequencedMap<PlannedOutcome.Blocked, SequencedSet<String>> hosts =
             new LinkedHashMap<>();
-    private final long others;
+    private final long otherBlockedTasks;
 
     private BlockedPlanText(Plan plan) {
         List<TaskPlan> blocked =
@@ -27,12 +27,12 @@ final class BlockedPlanText {
                         .flatMap(p -> p.tasks().stream())
                         .filter(BlockedPlanText::isBlocked)
                         .toList();
-        others = blocked.size() - 1L;
+        otherBlockedTasks = blocked.size() - 1L;
         blocked.getFirst().outlooks().stream()
                 .forEach(on ->
                         on.turns()
-                                .forEach(turn -> {
-                                    if (turn instanceof PlannedOutcome.Blocked why) {
+                                .forEach(outcome -> {
+                                    if (outcome instanceof PlannedOutcome.Blocked why) {
                                         hosts.computeIfAbsent(why, _ -> new LinkedHashSet<>())
                                                 .add(on.host());
                                     }
@@ -53,7 +53,7 @@ final class BlockedPlanText {
                         .filter(h -> !h.isEmpty())
                         .distinct()
                         .toList();
-        return Failure.of(Failure.Kind.REFUSED, "not run, and nothing was touched")
+        return Failure.of(Failure.Kind.REFUSED, "the plan is blocked; nothing was touched")
                 .why(String.join("\n", all.reasons()))
                 .help(String.join("\n", help));
     }
@@ -62,13 +62,16 @@ final class BlockedPlanText {
         List<String> reasons = new ArrayList<>();
         hosts.entrySet().stream()
                 .map(e -> {
-                    PlannedOutcome.Blocked one = e.getKey();
-                    String what = one.why().isEmpty() ? one.what() : one.what() + ": " + one.why();
+                    PlannedOutcome.Blocked blocked = e.getKey();
+                    String what =
+                            blocked.why().isEmpty()
+                                    ? blocked.what()
+                                    : blocked.what() + ": " + blocked.why();
                     return String.join(", ", e.getValue()) + ": " + what;
                 })
                 .forEach(reasons::add);
-        if (others > 0) {
-            reasons.add("the plan above marks further problems with x; solve these first");
+        if (otherBlockedTasks > 0) {
+            reasons.add("the plan above marks further problems with x; fix these first");
         }
         return reasons;
     }

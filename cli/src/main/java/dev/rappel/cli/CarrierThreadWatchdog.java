@@ -5,40 +5,43 @@ import java.time.Duration;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
- * Sees to it that virtual threads can go on. One that waits for a class to be initialised, or for
- * anything within an initialiser, keeps the thread that carries it (JDK 25; JEP 491, "Future
- * Work"). There is one of those for each processor, so a few such waits can hold up all others, and
- * among them the one that would end the waiting: then there must be more.
+ * Adds carrier threads when all of them are pinned. A virtual thread pins its carrier while it
+ * waits for class initialisation or blocks inside an initialiser (JDK 25; JEP 491, "Future Work").
+ * There is one carrier per processor, so a few such waits can starve all other virtual threads,
+ * including the one that would unblock them.
  */
 final class CarrierThreadWatchdog {
-    /** Short commands do without what this costs. */
-    private static final Duration BEGIN = Duration.ofSeconds(1);
+    /** Spares short commands the cost of the watchdog. */
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
 
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** Looks in a row at which somebody was waiting to be carried: busy is not stuck. */
-    private static final int STUCK = 4;
+    /**
+     * Consecutive polls that must find queued virtual threads; a short queue only means the
+     * carriers are busy.
+     */
+    private static final int STARVED_POLLS = 4;
 
-    /** The most that the JDK allows, unless it was told otherwise. */
-    private static final int MOST = 256;
+    /** The JDK's default limit on parallelism. */
+    private static final int MAX_PARALLELISM = 256;
 
     private CarrierThreadWatchdog() {}
 
-    /** Starts watching, until this process ends. */
+    /** Starts the watchdog, which runs until the process exits. */
     static void watch() {
-        Thread.ofPlatform().daemon().name("carriers").start(CarrierThreadWatchdog::look);
+        Thread.ofPlatform().daemon().name("carriers").start(CarrierThreadWatchdog::poll);
     }
 
-    private static void look() {
+    private static void poll() {
         try {
-            Thread.sleep(BEGIN);
+            Thread.sleep(INITIAL_DELAY);
             var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-            for (int waiting = 0; ; Thread.sleep(LOOK)) {
-                waiting = scheduler.getQueuedVirtualThreadCount() > 0 ? waiting + 1 : 0;
-                int more = 2 * scheduler.getParallelism();
-                if (waiting >= STUCK && more <= MOST) {
-                    scheduler.setParallelism(more);
-                    waiting = 0;
+            for (int starvedPolls = 0; ; Thread.sleep(POLL_INTERVAL)) {
+                starvedPolls = scheduler.getQueuedVirtualThreadCount() > 0 ? starvedPolls + 1 : 0;
+                int doubled = 2 * scheduler.getParallelism();
+                if (starvedPolls >= STARVED_POLLS && doubled <= MAX_PARALLELISM) {
+                    scheduler.setParallelism(doubled);
+                    starvedPolls = 0;
                 }
             }
         } catch (InterruptedException e) {

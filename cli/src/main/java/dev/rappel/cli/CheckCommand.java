@@ -26,16 +26,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Checks files without a network: playbooks, inventories and files of variables. */
+/** Validates playbooks, inventories and variable files offline. */
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
         description = {
-            "Checks playbooks, inventories and files of variables, and touches no network.",
-            "Each file is recognised by its content. Inventories among the files count like -i."
+            "Validates playbooks, inventories and variable files without connecting to any host.",
+            "The type of each file is detected from its content. Inventory files are treated as if passed with -i."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:nothing is wrong", "64:called wrongly", "65:something is wrong"})
+        exitCodeList = {" 0:no errors", "64:usage error", "65:errors found"})
 final class CheckCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -43,42 +43,41 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "FILE",
             arity = "1..*",
             converter = PlaybookFinder.class,
-            description = "What to check: files, or names of shipped playbooks.")
+            description = "Files to check, or names of shipped playbooks.")
     private List<Path> files = List.of();
 
     @Mixin private PlaybookOptions options = new PlaybookOptions();
 
-    @Option(names = "--json", description = "Print one JSON object a line, on standard output.")
+    @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
 
     @Override
     public Integer call() {
-        LoadedPlaybooks reading = LoadedPlaybooks.of(files, options);
-        if (!reading.problems().hasErrors()) {
-            // The machine that checks need not be the one that has the files.
-            reading.request()
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
+        if (!loaded.problems().hasErrors()) {
+            // Only a warning: the run may happen on another machine that has the files.
+            loaded.request()
                     .inventory()
                     .ifPresent(i -> {
-                        MissingLocalFileCheck.missing(reading.playbooks(), i)
-                                .forEach(d -> reading.problems().add(d.asWarning()));
-                        ahead(reading, i);
+                        MissingLocalFileCheck.missing(loaded.playbooks(), i)
+                                .forEach(d -> loaded.problems().add(d.asWarning()));
+                        checkOffline(loaded, i);
                     });
         }
         return show(
-                reading.problems(),
-                reading.kinds(),
-                reading.playbooks(),
-                reading.request().inventory());
+                loaded.problems(),
+                loaded.kinds(),
+                loaded.playbooks(),
+                loaded.request().inventory());
     }
 
-    /** Finds what a plan would find out before the first connection. */
-    private static void ahead(LoadedPlaybooks reading, Inventory inventory) {
-        DelegatedHosts _ = DelegatedHosts.of(reading.playbooks(), inventory, reading.problems());
+    /** Runs the checks that planning performs before it connects. */
+    private static void checkOffline(LoadedPlaybooks loaded, Inventory inventory) {
+        DelegatedHosts _ = DelegatedHosts.of(loaded.playbooks(), inventory, loaded.problems());
         KnownSecrets secrets = new KnownSecrets();
-        CallResolver calls =
-                new CallResolver(reading.request().modules(), Map.of(), false, secrets);
-        OfflineTaskCheck.wrong(reading.playbooks(), calls, inventory, secrets)
-                .forEach(reading.problems()::add);
+        CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
+        OfflineTaskCheck.wrong(loaded.playbooks(), calls, inventory, secrets)
+                .forEach(loaded.problems()::add);
     }
 
     private int show(
@@ -129,7 +128,7 @@ final class CheckCommand implements Callable<Integer> {
         return String.join(", ", parts);
     }
 
-    private static String count(int number, String thing) {
-        return number + " " + thing + (number == 1 ? "" : "s");
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

@@ -20,11 +20,11 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 
 /**
- * The output of a command: for people, results on standard output and problems on standard error;
- * for machines, JSON lines on standard output.
+ * The output streams of a command. In text mode, results go to standard output and problems to
+ * standard error; in JSON mode, both go to standard output as JSON Lines.
  *
- * @param json whether machines read it
- * @param secrets what must not be shown
+ * @param json whether to print JSON
+ * @param secrets the values to mask
  */
 record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecrets secrets) {
 
@@ -40,11 +40,11 @@ record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecret
     }
 
     /**
-     * Hosts that cannot be worked on; nothing was done to any.
+     * Reports unreachable hosts, before any host has been changed.
      *
-     * @param spared whether the work goes on without them
+     * @param continues whether the command continues without them
      */
-    void unreachable(SequencedMap<String, Failure> failures, int hosts, boolean spared) {
+    void unreachable(SequencedMap<String, Failure> failures, int hosts, boolean continues) {
         if (json) {
             EventJson events = new EventJson(secrets);
             failures.forEach((host, failure) ->
@@ -58,26 +58,26 @@ record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecret
                         + " of "
                         + hosts
                         + (hosts == 1 ? " host" : " hosts")
-                        + " cannot be worked on; "
-                        + (spared ? "going on without" : "nothing was changed"));
+                        + " unreachable; "
+                        + (continues ? "continuing with the rest" : "nothing was changed"));
         err.flush();
     }
 
-    /** The work of a command. */
+    /** The body of a command, which returns its exit code. */
     interface Work {
         int done() throws Failure, InterruptedException;
     }
 
     /**
-     * Does the work; with {@code --json}, a failure is printed to standard output as well, for the
-     * program that reads it.
+     * Runs the command. With {@code --json}, a failure is also printed to standard output as an
+     * event.
      */
     int telling(Work work) throws Failure, InterruptedException {
         return telling(work, List::of);
     }
 
     /**
-     * @param next the commands to offer once the work has failed
+     * @param next the commands to suggest if the command fails
      */
     int telling(Work work, Supplier<List<NextCommand>> next) throws Failure, InterruptedException {
         try {

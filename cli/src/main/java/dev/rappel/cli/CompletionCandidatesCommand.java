@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Prints the words that may stand where the cursor is, one a line, for the completions of shells. A
- * line with a colon alone asks the shell to add the names of files.
+ * Prints shell completion candidates for the word at the cursor, one per line. A line containing
+ * only a colon tells the shell to add file names.
  */
 @Command(
         name = CompletionCandidatesCommand.NAME,
@@ -48,41 +48,41 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WORD",
             arity = "1..*",
-            description = "The words behind `rappel`, up to the one at the cursor.")
+            description = "The words after `rappel`, up to and including the one at the cursor.")
     private List<String> words = List.of();
 
     @Override
     public Integer call() throws Failure {
-        words = words.stream().map(CompletionCandidatesCommand::plain).toList();
+        words = words.stream().map(CompletionCandidatesCommand::unquote).toList();
         PrintWriter out = spec.commandLine().getOut();
-        String begun = words.getLast();
+        String prefix = words.getLast();
         candidates(Main.commandLine(), words.subList(0, words.size() - 1))
-                .filter(c -> c.startsWith(begun) || c.equals(FILES))
+                .filter(c -> c.startsWith(prefix) || c.equals(FILES))
                 .distinct()
                 .forEach(out::println);
         out.flush();
         return ExitCode.DONE.number();
     }
 
-    /** Shells give words as they were typed: with quotes, and with a tilde for the home folder. */
-    private static String plain(String word) {
+    /** Strips quotes and expands a leading tilde, since shells pass words exactly as typed. */
+    private static String unquote(String word) {
         String text = word.replaceAll("['\"\\\\]", "");
         return text.startsWith("~/") ? System.getProperty("user.home") + text.substring(1) : text;
     }
 
     /**
-     * The words that a command takes.
+     * Returns the completion candidates for a command.
      *
-     * @param before those between its name and the cursor
+     * @param before the words between the command name and the cursor
      */
     private Stream<String> candidates(CommandLine command, List<String> before) throws Failure {
         CommandSpec at = command.getCommandSpec();
-        CommandLine below =
+        CommandLine subcommand =
                 before.isEmpty() ? null : command.getSubcommands().get(before.getFirst());
-        if (below != null) {
-            return candidates(below, before.subList(1, before.size()));
+        if (subcommand != null) {
+            return candidates(subcommand, before.subList(1, before.size()));
         }
-        int place = 0;
+        int position = 0;
         for (int i = 0; i < before.size(); i++) {
             OptionSpec option = at.findOption(before.get(i));
             if (option != null && option.arity().max() > 0) {
@@ -90,32 +90,33 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
                     return values(at, option, words.getLast());
                 }
             } else if (!before.get(i).startsWith("-")) {
-                place++;
+                position++;
             }
         }
-        String begun = words.getLast();
-        if (begun.startsWith("-")) {
-            return options(at, begun);
+        String prefix = words.getLast();
+        if (prefix.startsWith("-")) {
+            return options(at, prefix);
         }
-        int index = place;
+        int index = position;
         Optional<PositionalParamSpec> argument =
                 at.positionalParameters().stream()
                         .filter(p -> p.index().contains(index))
                         .findFirst();
-        return argument.isPresent() ? values(at, argument.get(), begun) : commands(command);
+        return argument.isPresent() ? values(at, argument.get(), prefix) : commands(command);
     }
 
-    /** The names of options, or the values of one that is written with an equals sign. */
-    private Stream<String> options(CommandSpec command, String begun) throws Failure {
-        int sign = begun.indexOf('=');
-        OptionSpec named = sign < 0 ? null : command.findOption(begun.substring(0, sign));
+    /** Returns option names, or the option's values if the word has the form {@code --option=}. */
+    private Stream<String> options(CommandSpec command, String prefix) throws Failure {
+        int equalsIndex = prefix.indexOf('=');
+        OptionSpec named =
+                equalsIndex < 0 ? null : command.findOption(prefix.substring(0, equalsIndex));
         if (named == null) {
             return command.options().stream()
                     .filter(o -> !o.hidden())
                     .flatMap(o -> Arrays.stream(o.names()));
         }
-        String before = begun.substring(0, sign + 1);
-        return values(command, named, begun.substring(sign + 1))
+        String before = prefix.substring(0, equalsIndex + 1);
+        return values(command, named, prefix.substring(equalsIndex + 1))
                 .map(value -> value.equals(FILES) ? value : before + value);
     }
 
@@ -126,9 +127,9 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     }
 
     /**
-     * @param begun the part of the value that is there already
+     * @param prefix the part of the value typed so far
      */
-    private Stream<String> values(CommandSpec command, ArgSpec argument, String begun)
+    private Stream<String> values(CommandSpec command, ArgSpec argument, String prefix)
             throws Failure {
         String label = argument.paramLabel();
         return switch (command.name() + " " + label) {
@@ -144,13 +145,13 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
             case "help COMMAND" -> commands(Main.commandLine());
             default ->
                     switch (label) {
-                        case "PATTERN" -> pattern(begun);
+                        case "PATTERN" -> pattern(prefix);
                         case "RUN" ->
-                                names(RunHistory.ofThisUser().few(), kept -> kept.run().name());
+                                names(RunHistory.ofThisUser().few(), entry -> entry.run().name());
                         case "HOST" -> names(lab().hosts(), Host::name);
                         case "FAULT" -> names(LabFault.WORDS, fault -> fault.split(" ", 2)[0]);
                         default ->
-                                label.matches(".*(FILE|FOLDER|INVENTORY).*")
+                                label.matches(".*(FILE|DIR|INVENTORY).*")
                                         ? Stream.of(FILES)
                                         : Stream.empty();
                     };
@@ -165,32 +166,32 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
         return items.stream().map(name);
     }
 
-    /** Groups and hosts, behind those that the pattern names already: {@code web,!h1}. */
-    private Stream<String> pattern(String begun) {
+    /** Completes the last group or host in a pattern such as {@code web,!h1}. */
+    private Stream<String> pattern(String prefix) {
         Inventory inventory = inventory();
-        String before = begun.replaceFirst("[^,:!&]*$", "");
+        String before = prefix.replaceFirst("[^,:!&]*$", "");
         return Stream.concat(
                         names(inventory.groups(), HostGroup::name),
                         names(inventory.hosts(), Host::name))
                 .map(name -> before + name);
     }
 
-    /** The hosts that the words before the cursor name with {@code -i}. */
+    /** Reads the inventory passed with {@code -i} before the cursor. */
     private Inventory inventory() {
-        return InventoryReader.read(given("-i", "--inventory"), new DiagnosticCollector());
+        return InventoryReader.read(optionValues("-i", "--inventory"), new DiagnosticCollector());
     }
 
-    /** The hosts of the lab that the words before the cursor name. */
+    /** Reads the inventory of the lab named before the cursor. */
     private Inventory lab() {
         Path labs = CacheFolder.ofThisUser().labs();
-        List<String> named = given("--name");
+        List<String> named = optionValues("--name");
         Path lab = labs.resolve(named.isEmpty() ? LabSpec.DEFAULT_NAME : named.getLast());
         return InventoryReader.read(
                 List.of(lab.resolve("inventory.yml").toString()), new DiagnosticCollector());
     }
 
-    /** The values that an option has in the words before the cursor. */
-    private List<String> given(String... names) {
+    /** Returns the values passed to an option before the cursor. */
+    private List<String> optionValues(String... names) {
         List<String> values = new ArrayList<>();
         for (int i = 0; i < words.size() - 1; i++) {
             String[] parts = words.get(i).split("=", 2);

@@ -5,41 +5,38 @@ import dev.rappel.engine.value.Value;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/**
- * Options for how hosts are worked on and what is shown of it, the same for every command that
- * does.
- */
+/** Connection and output options shared by all commands that connect to hosts. */
 final class ConnectingCommandOptions {
-    /** About so many connections worked on at a time are fastest. */
-    private static final int FORKS = 40;
+    /** Throughput peaks at about this many concurrent connections. */
+    private static final int DEFAULT_FORKS = 40;
 
     @Option(
             names = {"-f", "--forks"},
             paramLabel = "N",
-            description = "How many hosts are worked on at the same time (default: 40).")
-    private int forks = FORKS;
+            description = "Maximum number of hosts to process in parallel (default: 40).")
+    private int forks = DEFAULT_FORKS;
 
     @Option(
             names = {"-b", "--become"},
-            description = "Tasks run as root unless they say otherwise.")
+            description = "Run tasks as root unless they specify otherwise.")
     private boolean become;
 
     @Option(
             names = {"-k", "--ask-pass"},
-            description = "Ask for the password to log in with, once for all hosts.")
+            description = "Prompt for the SSH password, once for all hosts.")
     private boolean askPassword;
 
     @Option(
             names = {"-K", "--ask-become-pass"},
-            description = "Ask for the password that sudo wants, once for all hosts.")
+            description = "Prompt for the sudo password, once for all hosts.")
     private boolean askBecomePassword;
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "Show what stays as it is too, and every line of a difference.")
+            description = "Also show unchanged tasks and full diffs.")
     private boolean verbose;
 
-    @Option(names = "--json", description = "Print one JSON object a line, on standard output.")
+    @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
 
     int forks() throws Failure {
@@ -61,18 +58,18 @@ final class ConnectingCommandOptions {
         return json;
     }
 
-    /** Asks, where that is wanted. */
+    /** Prompts for the passwords requested with {@code -k} and {@code -K}. */
     EnteredPasswords passwords() throws Failure, InterruptedException {
         Optional<Value.Secret> login = Optional.empty();
         if (askPassword) {
-            login = Optional.of(secret(TerminalQuestions.password("password to log in with")));
+            login = Optional.of(secret(TerminalQuestions.password("SSH password")));
         }
         if (!askBecomePassword) {
             return new EnteredPasswords(login, Optional.empty());
         }
         String sudo =
                 TerminalQuestions.password(
-                        "sudo's password on the hosts" + (askPassword ? " (empty: the same)" : ""));
+                        "sudo password" + (askPassword ? " (default: the SSH password)" : ""));
         return new EnteredPasswords(login, sudo.isEmpty() ? login : Optional.of(secret(sudo)));
     }
 

@@ -26,50 +26,52 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/** The connection settings of each host, from the variables that it has in its play. */
+/** The connection settings of each host, resolved from its variables in its play. */
 final class ConnectionSettingsByHost {
     private final SequencedMap<String, ConnectionSettings> used = new LinkedHashMap<>();
-    private final SequencedMap<String, ConnectionSettings> others = new LinkedHashMap<>();
+    private final SequencedMap<String, ConnectionSettings> possibleDelegates =
+            new LinkedHashMap<>();
 
     private ConnectionSettingsByHost() {}
 
     /**
-     * @param problems gets what is wrong with hosts that a play works on
+     * @param problems receives errors in the settings of hosts that a play targets
      */
     static ConnectionSettingsByHost of(
-            LoadedPlaybooks reading,
+            LoadedPlaybooks loaded,
             Inventory inventory,
             KnownSecrets secrets,
             DiagnosticCollector problems)
             throws Failure {
-        ConnectionSettingsByHost made = new ConnectionSettingsByHost();
-        for (Playbook playbook : reading.playbooks()) {
+        ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
+        for (Playbook playbook : loaded.playbooks()) {
             for (Play play : playbook.plays()) {
-                // They are written down with the plan, even where no host takes part.
-                reading.extra().variables().values().stream()
+                // Extra variables are saved with the plan even if the play has no hosts, so mask
+                // them now.
+                loaded.extra().variables().values().stream()
                         .filter(v -> play.names().secrets().contains(v.name()))
                         .forEach(v -> SecretTexts.tellAll(v.value(), secrets::add));
                 for (String name : play.hosts()) {
                     Optional<Host> host = inventory.host(name);
                     if (host.isPresent()) {
-                        made.use(
+                        settings.use(
                                 name,
-                                inPlay(host.get(), play, inventory, reading, secrets, problems));
+                                inPlay(host.get(), play, inventory, loaded, secrets, problems));
                     }
                 }
             }
         }
-        made.delegates(reading, inventory, secrets, problems);
-        return made;
+        settings.addDelegates(loaded, inventory, secrets, problems);
+        return settings;
     }
 
-    /** Hosts that no play works on, and tasks of one do. */
-    private void delegates(
-            LoadedPlaybooks reading,
+    /** Adds hosts that no play targets but that tasks are delegated to. */
+    private void addDelegates(
+            LoadedPlaybooks loaded,
             Inventory inventory,
             KnownSecrets secrets,
             DiagnosticCollector problems) {
-        DelegatedHosts delegates = DelegatedHosts.of(reading.playbooks(), inventory, problems);
+        DelegatedHosts delegates = DelegatedHosts.of(loaded.playbooks(), inventory, problems);
         delegates
                 .hosts()
                 .forEach((name, play) ->
@@ -80,45 +82,51 @@ final class ConnectionSettingsByHost {
                                         used.put(
                                                 name,
                                                 inPlay(
-                                                        host, play, inventory, reading, secrets,
+                                                        host, play, inventory, loaded, secrets,
                                                         problems))));
         for (Host host : inventory.hosts()) {
             if (!used.containsKey(host.name())) {
-                register(inventory.vars(host), secrets);
-                delegates.open().ifPresent(play -> other(host, play, inventory, reading, secrets));
+                registerSecrets(inventory.vars(host), secrets);
+                delegates
+                        .open()
+                        .ifPresent(play ->
+                                addPossibleDelegate(host, play, inventory, loaded, secrets));
             }
         }
     }
 
-    /** A host that may turn out to be one of them; it is left out if it cannot be reached. */
-    private void other(
+    /**
+     * Adds a host that may become a delegate at run time, unless its connection settings are
+     * invalid.
+     */
+    private void addPossibleDelegate(
             Host host,
             Play play,
             Inventory inventory,
-            LoadedPlaybooks reading,
+            LoadedPlaybooks loaded,
             KnownSecrets secrets) {
         DiagnosticCollector own = new DiagnosticCollector();
-        ConnectionSettings connection = inPlay(host, play, inventory, reading, secrets, own);
-        // Half of what is said of it could lead to another machine.
+        ConnectionSettings connection = inPlay(host, play, inventory, loaded, secrets, own);
+        // Partially resolved settings could point at the wrong machine.
         if (!own.hasErrors()) {
-            others.put(host.name(), connection);
+            possibleDelegates.put(host.name(), connection);
         }
     }
 
-    /** The connections of an inventory's hosts, without a playbook. */
+    /** Resolves the connection settings of inventory hosts without a playbook. */
     static ConnectionSettingsByHost of(
             List<Host> hosts,
             Inventory inventory,
             VariableLayers.Layer extra,
             KnownSecrets secrets,
             DiagnosticCollector problems) {
-        ConnectionSettingsByHost made = new ConnectionSettingsByHost();
+        ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
         for (Host host : hosts) {
             VariableLayers vars = inventory.vars(host).with(extra);
-            register(vars, secrets);
-            made.used.put(host.name(), of(host, vars, inventory, secrets, problems));
+            registerSecrets(vars, secrets);
+            settings.used.put(host.name(), of(host, vars, inventory, secrets, problems));
         }
-        return made;
+        return settings;
     }
 
     private void use(String name, ConnectionSettings connection) throws Failure {
@@ -138,13 +146,13 @@ final class ConnectionSettingsByHost {
             Host host,
             Play play,
             Inventory inventory,
-            LoadedPlaybooks reading,
+            LoadedPlaybooks loaded,
             KnownSecrets secrets,
             DiagnosticCollector problems) {
         boolean own = play.hosts().contains(host.name());
         PlayNames known = own ? play.names() : play.names().with(host);
-        VariableLayers vars = known.vars(host).with(reading.extra());
-        register(vars, secrets);
+        VariableLayers vars = known.vars(host).with(loaded.extra());
+        registerSecrets(vars, secrets);
         NameBindings names =
                 known.bindings(host, List.of(), _ -> new NameBindings.Absent(), secrets::add);
         known.secrets().forEach(names::find);
@@ -160,7 +168,7 @@ final class ConnectionSettingsByHost {
         VariableLayers.Layer layer =
                 VariableLayers.Layer.of(
                         new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), rendered);
-        register(VariableLayers.empty().with(layer), secrets);
+        registerSecrets(VariableLayers.empty().with(layer), secrets);
         return of(host, vars.with(layer), inventory, secrets, problems);
     }
 
@@ -184,7 +192,7 @@ final class ConnectionSettingsByHost {
         return bare instanceof Value.Text(String text) && text.contains("{{");
     }
 
-    private static void register(VariableLayers vars, KnownSecrets secrets) {
+    private static void registerSecrets(VariableLayers vars, KnownSecrets secrets) {
         vars.layers()
                 .forEach(l ->
                         l.variables()
@@ -192,20 +200,20 @@ final class ConnectionSettingsByHost {
                                 .forEach(v -> SecretTexts.tell(v.value(), secrets::add)));
     }
 
-    /** The settings of every host that may be worked on, by name. */
+    /** Returns the settings of every host that the run may connect to, by name. */
     Map<String, ConnectionSettings> all() {
         Map<String, ConnectionSettings> all = new LinkedHashMap<>(used);
-        all.putAll(others);
+        all.putAll(possibleDelegates);
         return all;
     }
 
-    /** The names of the hosts that plays work on, and of those that tasks are delegated to. */
+    /** Returns the names of the hosts that plays target or that tasks are delegated to. */
     List<String> used() {
         return List.copyOf(used.keySet());
     }
 
-    /** The hosts' addresses, each with its login. */
-    List<SshTarget> targets(EnteredPasswords typed) {
+    /** Returns each host's address and credentials. */
+    List<SshTarget> targets(EnteredPasswords entered) {
         List<SshTarget> targets = new ArrayList<>();
         all().forEach((name, c) ->
                 targets.add(
@@ -215,8 +223,8 @@ final class ConnectionSettingsByHost {
                                 c.port(),
                                 c.user(),
                                 c.keyFile(),
-                                c.password().or(typed::login),
-                                c.becomePassword().or(typed::become),
+                                c.password().or(entered::login),
+                                c.becomePassword().or(entered::become),
                                 c.arguments(),
                                 c.timeout())));
         return targets;

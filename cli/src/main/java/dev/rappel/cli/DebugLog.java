@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import org.slf4j.LoggerFactory;
 
-/** The debug log of a run, in a file of its own; secrets are masked. */
+/** The debug log file of a run, with secrets masked. */
 final class DebugLog implements AutoCloseable {
     private final FileAppender<ILoggingEvent> appender;
 
@@ -23,7 +23,7 @@ final class DebugLog implements AutoCloseable {
 
     static DebugLog open(Path file, KnownSecrets secrets) {
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
-            throw new IllegalStateException("logging is not done by logback");
+            throw new IllegalStateException("the logging backend is not Logback");
         }
         Lines layout = new Lines(secrets);
         layout.setContext(context);
@@ -41,7 +41,7 @@ final class DebugLog implements AutoCloseable {
         var root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.DEBUG);
         root.addAppender(appender);
-        // They would tell every packet, and know nothing that a failure of ours does not say.
+        // These loggers report every packet and add nothing to Rappel's own error messages.
         context.getLogger("net.schmizz").setLevel(Level.OFF);
         context.getLogger("com.hierynomus").setLevel(Level.OFF);
         context.getLogger("io.netty").setLevel(Level.INFO);
@@ -59,10 +59,7 @@ final class DebugLog implements AutoCloseable {
         appender.stop();
     }
 
-    /**
-     * A line for each event. Logback's own layout reads a pattern first, which takes a tenth of a
-     * second.
-     */
+    /** Formats one line per event. Logback's own layout takes 100 ms to parse its pattern. */
     private static final class Lines extends LayoutBase<ILoggingEvent> {
         private final KnownSecrets secrets;
 

@@ -4,7 +4,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticPrinter;
 import java.io.PrintWriter;
 
-/** Prints what is wrong with a user's files to standard error. */
+/** Prints diagnostics about the user's files to standard error. */
 final class DiagnosticsView {
     private DiagnosticsView() {}
 

@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Passwords that were typed. As in Ansible they are for hosts that the inventory has none for.
+ * Passwords entered at a prompt. As in Ansible, they apply only to hosts without a password in the
+ * inventory.
  *
- * @param login to log in with
- * @param become what sudo is told
+ * @param login the SSH password
+ * @param become the sudo password
  */
 record EnteredPasswords(Optional<Value.Secret> login, Optional<Value.Secret> become) {
-    /** Has them masked wherever something is printed or written. */
+    /** Registers the passwords as secrets, so that they are masked in all output. */
     void hide(KnownSecrets secrets) {
         Stream.of(login, become)
                 .flatMap(Optional::stream)

@@ -2,11 +2,11 @@ package dev.rappel.cli;
 
 import dev.rappel.engine.text.Failure;
 
-/** The exit codes of {@code rappel}; each means one thing and keeps it. */
+/** The exit codes of {@code rappel}. Their meanings are stable across releases. */
 public enum ExitCode {
     DONE(0),
     INTERNAL_ERROR(1),
-    /** {@code plan --detailed-exitcode}: there is something to change. */
+    /** With {@code plan --detailed-exitcode}: the plan contains changes. */
     CHANGES_PRESENT(2),
     FAILED(3),
     REFUSED(4),

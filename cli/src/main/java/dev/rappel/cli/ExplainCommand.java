@@ -9,23 +9,23 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says what a code in brackets means: {@code error[R0301]}. */
+/** Explains a diagnostic code, such as the one in {@code error[R0301]}. */
 @Command(
         name = "explain",
         mixinStandardHelpOptions = true,
-        description = "Explains the code of an error or a warning, with an example and a way out.")
+        description = "Explains an error or warning code, with an example and a fix.")
 final class ExplainCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "CODE", description = "R and four digits, as in error[R0301].")
+    @Parameters(paramLabel = "CODE", description = "R followed by four digits, as in error[R0301].")
     private String code = "";
 
     @Override
     public Integer call() throws Failure {
         Optional<String> text = CodeExplanations.of(code.strip());
         if (text.isEmpty()) {
-            throw Failure.of(Failure.Kind.USAGE, "there is no code \"" + code + "\"")
-                    .help("codes are R and four digits, as printed in brackets: error[R0301]");
+            throw Failure.of(Failure.Kind.USAGE, "unknown code \"" + code + "\"")
+                    .help("a code is R followed by four digits, as in error[R0301]");
         }
         spec.commandLine().getOut().print(text.get());
         spec.commandLine().getOut().flush();

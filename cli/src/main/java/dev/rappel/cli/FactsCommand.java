@@ -27,17 +27,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows what hosts are, as playbooks see it. */
+/** Shows the facts of hosts as playbooks see them. */
 @Command(
         name = "facts",
         mixinStandardHelpOptions = true,
-        description = "Shows the facts of hosts, by the names that expressions use.",
+        description = "Shows the facts of hosts, under the names used in expressions.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:shown",
-            " 7:a host cannot be reached or refuses the login",
-            "64:called wrongly",
-            "65:a file is wrong"
+            " 0:success",
+            " 7:a host is unreachable or refused the login",
+            "64:usage error",
+            "65:invalid input file"
         })
 final class FactsCommand implements Callable<Integer> {
     private static final String MODULE = "facts";
@@ -47,26 +47,26 @@ final class FactsCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATTERN",
             arity = "1..*",
-            description = "Which hosts: names, groups, all.")
+            description = "Hosts to query: host names, groups or all.")
     private List<String> patterns = List.of();
 
     @Mixin private InventoryOptions hosts = new InventoryOptions();
 
-    @Mixin private ConnectingCommandOptions work = new ConnectingCommandOptions();
+    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        CommandOutput outlets =
+        CommandOutput output =
                 new CommandOutput(
                         spec.commandLine().getOut(),
                         spec.commandLine().getErr(),
-                        work.json(),
+                        connectionOptions.json(),
                         new KnownSecrets());
-        return outlets.telling(() -> call(outlets));
+        return output.telling(() -> call(output));
     }
 
-    private int call(CommandOutput outlets) throws Failure, InterruptedException {
-        // The same as a playbook with one task would see, so it is made of one.
+    private int call(CommandOutput output) throws Failure, InterruptedException {
+        // Plans a one-task playbook, so the output is exactly what a playbook would see.
         SourceText playbook =
                 new SourceText(
                         "rappel facts",
@@ -75,19 +75,20 @@ final class FactsCommand implements Callable<Integer> {
                                 + "\n  tasks:\n    - "
                                 + MODULE
                                 + ": {}\n");
-        LoadedPlaybooks reading =
+        LoadedPlaybooks loaded =
                 LoadedPlaybooks.of(playbook, Path.of("facts.yml"), PlaybookOptions.of(hosts));
-        try (PlanCreation planning = new PlanCreation(outlets, work, work.become())) {
+        try (PlanCreation planning =
+                new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.look(
-                    reading, PlaybookOptions.of(hosts).asked(List.of(), false))) {
+                    loaded, PlaybookOptions.of(hosts).asked(List.of(), false))) {
                 case PlanCreation.Result.Ended(ExitCode code) -> code.number();
                 case PlanCreation.Result.Made made -> {
                     SequencedMap<String, Failure> blocked = blocked(made.plan());
                     made.site().hosts().stream()
                             .filter(h -> !blocked.containsKey(h))
-                            .forEach(h -> show(h, facts(h, made.world(), reading), outlets));
+                            .forEach(h -> show(h, facts(h, made.world(), loaded), output));
                     if (!blocked.isEmpty()) {
-                        outlets.unreachable(blocked, made.site().hosts().size(), false);
+                        output.unreachable(blocked, made.site().hosts().size(), false);
                     }
                     yield (made.whole() && blocked.isEmpty() ? ExitCode.DONE : ExitCode.UNREACHABLE)
                             .number();
@@ -96,7 +97,10 @@ final class FactsCommand implements Callable<Integer> {
         }
     }
 
-    /** Hosts that answer and yet cannot be asked, such as by a user who is not there. */
+    /**
+     * Returns the hosts that are reachable but cannot be queried, for example because the become
+     * user does not exist.
+     */
     private static SequencedMap<String, Failure> blocked(Plan plan) {
         SequencedMap<String, Failure> all = new LinkedHashMap<>();
         plan.plays().stream()
@@ -104,7 +108,7 @@ final class FactsCommand implements Callable<Integer> {
                 .flatMap(task -> task.outlooks().stream())
                 .forEach(on ->
                         on.turns().stream()
-                                .flatMap(turn -> blocked(on.host(), turn).stream())
+                                .flatMap(outcome -> blocked(on.host(), outcome).stream())
                                 .forEach(why -> all.put(on.host(), why)));
         return all;
     }
@@ -119,31 +123,30 @@ final class FactsCommand implements Callable<Integer> {
     }
 
     private static SequencedMap<String, Value> facts(
-            String host, LearnedValues world, LoadedPlaybooks reading) {
+            String host, LearnedValues learnedValues, LoadedPlaybooks loaded) {
         SequencedMap<String, Value> facts = new LinkedHashMap<>();
-        NameBindings seen = world.seen(host);
-        reading.request().modules().find(MODULE).stream()
+        NameBindings bindings = learnedValues.seen(host);
+        loaded.request().modules().find(MODULE).stream()
                 .flatMap(m -> m.facts().stream())
                 .map(DeclaredOutput::name)
                 .forEach(name -> {
-                    if (seen.find(name) instanceof NameBindings.Known(Value value)) {
+                    if (bindings.find(name) instanceof NameBindings.Known(Value value)) {
                         facts.put(name, value);
                     }
                 });
         return facts;
     }
 
-    private static void show(
-            String host, SequencedMap<String, Value> facts, CommandOutput outlets) {
-        ValueJson json = new ValueJson(outlets.secrets());
-        if (outlets.json()) {
+    private static void show(String host, SequencedMap<String, Value> facts, CommandOutput output) {
+        ValueJson json = new ValueJson(output.secrets());
+        if (output.json()) {
             ObjectNode line = JsonNodeFactory.instance.objectNode().put("host", host);
             ObjectNode all = line.putObject("facts");
             facts.forEach((name, value) -> all.set(name, json.write(value)));
-            outlets.line(line);
+            output.line(line);
             return;
         }
-        OutputSanitizer style = OutputCapabilities.out(outlets.secrets());
+        OutputSanitizer style = OutputCapabilities.out(output.secrets());
         int width = facts.keySet().stream().mapToInt(String::length).max().orElse(0);
         List<String> lines = new ArrayList<>();
         lines.add(style.line(host));
@@ -156,6 +159,6 @@ final class FactsCommand implements Callable<Integer> {
                                         value instanceof Value.Scalar scalar
                                                 ? scalar.written()
                                                 : json.write(value).toString())));
-        outlets.text(lines);
+        output.text(lines);
     }
 }

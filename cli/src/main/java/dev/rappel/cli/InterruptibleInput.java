@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that a person types. It is read by a thread of its own, because reading from a terminal
- * cannot be interrupted, and a line that is never typed must not keep the process alive.
+ * A value read from the terminal on a daemon thread. A terminal read cannot be interrupted, and a
+ * pending read must not keep the process alive.
  */
 final class InterruptibleInput<T> {
     private final CompletableFuture<Optional<T>> typed = new CompletableFuture<>();
@@ -16,24 +16,24 @@ final class InterruptibleInput<T> {
     private InterruptibleInput() {}
 
     /**
-     * @param reading reads; null at the end of the input
+     * @param reader reads the value, or returns null at end of input
      */
-    static <T> InterruptibleInput<T> of(Supplier<@Nullable T> reading) {
-        InterruptibleInput<T> made = new InterruptibleInput<>();
+    static <T> InterruptibleInput<T> of(Supplier<@Nullable T> reader) {
+        InterruptibleInput<T> input = new InterruptibleInput<>();
         Thread.ofPlatform()
                 .daemon()
                 .name("answer")
                 .start(() -> {
                     try {
-                        made.typed.complete(Optional.ofNullable(reading.get()));
-                    } catch (RuntimeException | Error broken) {
-                        made.typed.completeExceptionally(broken);
+                        input.typed.complete(Optional.ofNullable(reader.get()));
+                    } catch (RuntimeException | Error e) {
+                        input.typed.completeExceptionally(e);
                     }
                 });
-        return made;
+        return input;
     }
 
-    /** The typed value; empty at the end of the input. */
+    /** Waits for the value, and returns empty at end of input. */
     Optional<T> get() throws InterruptedException {
         try {
             return typed.get();

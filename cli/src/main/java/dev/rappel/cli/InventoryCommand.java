@@ -25,17 +25,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Shows what an inventory says, in the forms of {@code ansible-inventory}. */
+/** Shows an inventory in the output formats of {@code ansible-inventory}. */
 @Command(
         name = "inventory",
         mixinStandardHelpOptions = true,
         description = "Shows the hosts, groups and variables of an inventory.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            " 0:shown",
-            "64:called wrongly",
-            "65:the inventory or the pattern is wrong"
-        })
+        exitCodeList = {" 0:success", "64:usage error", "65:invalid inventory or pattern"})
 final class InventoryCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -44,31 +40,30 @@ final class InventoryCommand implements Callable<Integer> {
             required = true,
             paramLabel = "INVENTORY",
             description =
-                    "A file, a folder, or host names with a comma. May be given several times: a"
-                            + " later one adds to the earlier ones, and its variables win.")
+                    "Inventory file, directory or comma-separated host list. Repeatable: later inventories are merged into earlier ones, and their variables take precedence.")
     private List<String> sources = List.of();
 
     @Option(
             names = {"-l", "--limit"},
             paramLabel = "PATTERN",
-            description = "Only these hosts; @FILE reads one pattern a line.")
+            description = "Limit to hosts matching the pattern; @FILE reads one pattern per line.")
     private @Nullable String limit;
 
     @Option(
             names = "--playbook-dir",
-            paramLabel = "FOLDER",
-            description = "Read group_vars and host_vars in this folder too.")
-    private @Nullable Path playbookFolder;
+            paramLabel = "DIR",
+            description = "Also read group_vars and host_vars from this directory.")
+    private @Nullable Path playbookDirectory;
 
-    @Option(names = "--vars", description = "With --graph: show variables too.")
+    @Option(names = "--vars", description = "With --graph, also show variables.")
     private boolean vars;
 
     @ArgGroup(multiplicity = "1")
     private View view = new View();
 
-    /** The view to show; one of them. */
+    /** The mutually exclusive output options. */
     static final class View {
-        @Option(names = "--list", description = "Everything, as JSON.")
+        @Option(names = "--list", description = "Print the whole inventory as JSON.")
         private boolean list;
 
         @Option(
@@ -76,40 +71,40 @@ final class InventoryCommand implements Callable<Integer> {
                 arity = "0..1",
                 fallbackValue = HostGroup.ALL,
                 paramLabel = "GROUP",
-                description = "The groups and hosts in a group, or in all, as a tree.")
+                description = "Print the groups and hosts under GROUP (default: all) as a tree.")
         private @Nullable String graph;
 
         @Option(
                 names = "--host",
                 paramLabel = "NAME",
-                description = "The variables of one host, as JSON.")
+                description = "Print the variables of one host as JSON.")
         private @Nullable String host;
 
         @Option(
                 names = "--list-hosts",
                 paramLabel = "PATTERN",
-                description = "The hosts that a pattern selects, one a line.")
+                description = "Print the hosts matching a pattern, one per line.")
         private @Nullable String pattern;
     }
 
     @Override
     public Integer call() throws Failure {
         if (vars && view.graph == null) {
-            throw new ParameterException(spec.commandLine(), "--vars goes with --graph");
+            throw new ParameterException(spec.commandLine(), "--vars requires --graph");
         }
-        if (playbookFolder != null && !Files.isDirectory(playbookFolder)) {
+        if (playbookDirectory != null && !Files.isDirectory(playbookDirectory)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--playbook-dir: there is no folder `" + playbookFolder + "`");
+                    "--playbook-dir: no such directory `" + playbookDirectory + "`");
         }
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(sources, problems);
-        if (playbookFolder != null) {
-            inventory = inventory.besidePlaybook(playbookFolder, problems);
+        if (playbookDirectory != null) {
+            inventory = inventory.besidePlaybook(playbookDirectory, problems);
         }
-        Optional<HostLimit> only =
+        Optional<HostLimit> hostLimit =
                 limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
-        Collection<Host> hosts = hosts(inventory, only, problems);
+        Collection<Host> hosts = hosts(inventory, hostLimit, problems);
         DiagnosticsView.print(problems, spec.commandLine().getErr());
         if (problems.hasErrors()) {
             return ExitCode.INVALID.number();
@@ -118,13 +113,13 @@ final class InventoryCommand implements Callable<Integer> {
         return ExitCode.DONE.number();
     }
 
-    /** Nothing is selected from an inventory that is wrong: that would only add errors. */
+    /** Selects hosts. An invalid inventory selects none, to avoid follow-on errors. */
     private Collection<Host> hosts(
-            Inventory inventory, Optional<HostLimit> only, DiagnosticCollector problems) {
+            Inventory inventory, Optional<HostLimit> hostLimit, DiagnosticCollector problems) {
         if (problems.hasErrors()) {
             return List.of();
         }
-        if (view.pattern == null && only.isEmpty()) {
+        if (view.pattern == null && hostLimit.isEmpty()) {
             return HostPattern.all().select(inventory, problems);
         }
         Optional<HostPattern> pattern =
@@ -134,13 +129,13 @@ final class InventoryCommand implements Callable<Integer> {
         if (pattern.isEmpty()) {
             return List.of();
         }
-        return only.isPresent()
-                ? pattern.get().select(inventory, only.get(), problems)
+        return hostLimit.isPresent()
+                ? pattern.get().select(inventory, hostLimit.get(), problems)
                 : pattern.get().select(inventory, problems);
     }
 
     private void show(Inventory inventory, Collection<Host> hosts, PrintWriter out) throws Failure {
-        AnsibleInventoryView shown = new AnsibleInventoryView(inventory);
+        AnsibleInventoryView inventoryView = new AnsibleInventoryView(inventory);
         if (view.pattern != null) {
             hosts.forEach(host -> out.println(host.name()));
         } else if (view.host != null) {
@@ -149,7 +144,7 @@ final class InventoryCommand implements Callable<Integer> {
                 throw unknown(
                         "host", view.host, inventory.hosts().stream().map(Host::name).toList());
             }
-            out.println(shown.host(host.get()));
+            out.println(inventoryView.host(host.get()));
         } else if (view.graph != null) {
             Optional<HostGroup> group = inventory.group(view.graph);
             if (group.isEmpty()) {
@@ -158,16 +153,15 @@ final class InventoryCommand implements Callable<Integer> {
                         view.graph,
                         inventory.groups().stream().map(HostGroup::name).toList());
             }
-            shown.graph(group.get(), vars).forEach(out::println);
+            inventoryView.graph(group.get(), vars).forEach(out::println);
         } else if (view.list) {
-            out.println(shown.list(hosts));
+            out.println(inventoryView.list(hosts));
         }
         out.flush();
     }
 
     private static Failure unknown(String what, String name, List<String> known) {
-        Failure failure =
-                Failure.of(Failure.Kind.INVALID, "there is no " + what + " `" + name + "`");
+        Failure failure = Failure.of(Failure.Kind.INVALID, "unknown " + what + " `" + name + "`");
         return DidYouMean.question(name, known).map(failure::help).orElse(failure);
     }
 }

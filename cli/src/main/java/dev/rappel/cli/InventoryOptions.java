@@ -6,33 +6,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * Options that choose hosts and their variables, the same for every command that has to do with
- * hosts.
- */
+/** Options that select hosts and set variables, shared by all commands that use an inventory. */
 final class InventoryOptions {
     @Option(
             names = {"-i", "--inventory"},
             paramLabel = "INVENTORY",
-            description =
-                    "A file, a folder, or host names with a comma. May be given several times.")
+            description = "Inventory file, directory or comma-separated host list. Repeatable.")
     private List<String> inventories = new ArrayList<>();
 
     @Option(
             names = {"-e", "--extra-vars"},
             paramLabel = "NAME=VALUE|@FILE",
-            description = "Variables that win over all others. May be given several times.")
+            description = "Set variables with the highest precedence. Repeatable.")
     private List<String> extra = new ArrayList<>();
 
     @Option(
             names = {"-l", "--limit"},
             paramLabel = "PATTERN",
-            description = "Only these hosts; @FILE reads one pattern a line.")
+            description = "Limit to hosts matching the pattern; @FILE reads one pattern per line.")
     private @Nullable String limit;
 
     InventoryOptions() {}
 
-    /** Options as an earlier command was given them. */
+    /** Recreates the options of an earlier command. */
     InventoryOptions(List<String> inventories, List<String> extra, Optional<String> limit) {
         this.inventories = List.copyOf(inventories);
         this.extra = List.copyOf(extra);

@@ -7,14 +7,14 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 
 /**
- * Keeps the logs of libraries off the console; a run with a debug file configures them itself. Said
- * here and not in an XML file, because reading one costs a command a tenth of its time.
+ * Keeps library logs off the console; {@link DebugLog} enables them for a run's log file.
+ * Configured in code because parsing an XML file would take a tenth of a command's run time.
  */
 public final class LibraryLogSetup extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext context) {
         context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);
-        // Without one, Logback prepares to print its own trouble, which takes longer than all else.
+        // Without a listener, Logback sets up its status printer, which dominates its startup time.
         context.getStatusManager().add(new NopStatusListener());
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }

@@ -22,19 +22,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A run on a terminal: what has happened scrolls above, and a few lines below tell what is under
- * way, what is waited for, and what goes on beside the run. When the terminal cannot be drawn on
- * any more, for instance because it is gone, the rest is told in plain lines, whoever reads them.
+ * Shows a run on a terminal. Past events scroll by above a live area that lists running tasks,
+ * waits and background activity. If the terminal fails, for example because it was closed, the
+ * remaining events are printed as plain lines.
  */
 final class LiveRunView implements EventListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveRunView.class);
     private static final Duration TICK = Duration.ofMillis(100);
-    private static final int MOST_LINES = 12;
+    private static final int MAX_LINES = 12;
 
-    /** A terminal that takes nothing in for so long is frozen, by Ctrl-S for instance. */
-    private static final Duration FROZEN = Duration.ofSeconds(10);
+    /**
+     * A terminal that accepts no output for this long is considered frozen, for example by Ctrl-S.
+     */
+    private static final Duration FREEZE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** A turn under way. */
+    /** A task in progress on one host. */
     private static final class Under {
         private final long since = System.nanoTime();
         private String says = "";
@@ -44,47 +46,47 @@ final class LiveRunView implements EventListener, AutoCloseable {
     private final Display display;
     private final EventText text;
     private final OutputSanitizer style;
-    private final Supplier<Map<String, String>> beside;
+    private final Supplier<Map<String, String>> backgroundStatus;
     private final SequencedMap<Event.TaskPlace, Under> running = new LinkedHashMap<>();
-    private final EventListener plain;
+    private final EventListener fallback;
     private final Thread ticker;
-    private boolean still;
-    private boolean lost;
+    private boolean paused;
+    private boolean terminalFailed;
 
-    /** Makes a view on this terminal. */
+    /** Creates a view on the given terminal. */
     LiveRunView(
             Terminal terminal,
             OutputSanitizer style,
-            boolean all,
-            Supplier<Map<String, String>> beside,
-            EventListener plain) {
+            boolean verbose,
+            Supplier<Map<String, String>> backgroundStatus,
+            EventListener fallback) {
         this.terminal = terminal;
         this.display = new Display(terminal, false);
-        this.text = new EventText(style, all);
+        this.text = new EventText(style, verbose);
         this.style = style;
-        this.beside = beside;
-        this.plain = plain;
-        // Not a virtual one: on a frozen terminal it would keep a processor from the others.
+        this.backgroundStatus = backgroundStatus;
+        this.fallback = fallback;
+        // A platform thread: a virtual thread would pin its carrier on a frozen terminal.
         this.ticker =
                 Thread.ofPlatform().daemon().name("live view").start(this::tickUntilInterrupted);
     }
 
     /**
-     * One on standard output; empty where that is no terminal that can be drawn on.
+     * Opens a view on standard output, or returns empty if that is not a capable terminal.
      *
-     * @param beside a line for each thing that goes on beside the run, by its name
-     * @param plain hears the rest when the terminal cannot be drawn on any more
+     * @param backgroundStatus supplies a status line for each background activity, by name
+     * @param fallback receives the remaining events if the terminal fails
      */
     static Optional<LiveRunView> open(
             OutputSanitizer style,
-            boolean all,
-            Supplier<Map<String, String>> beside,
-            EventListener plain) {
+            boolean verbose,
+            Supplier<Map<String, String>> backgroundStatus,
+            EventListener fallback) {
         if (TerminalQuestions.terminal().isEmpty() || OutputCapabilities.isDumb()) {
             return Optional.empty();
         }
         try {
-            // Ctrl-C keeps its meaning: the command's own hook ends the run at a safe point.
+            // Leave Ctrl-C to the command's own handler, which stops the run at a safe point.
             Terminal terminal =
                     TerminalBuilder.builder()
                             .system(true)
@@ -92,7 +94,8 @@ final class LiveRunView implements EventListener, AutoCloseable {
                             .systemOutput(TerminalBuilder.SystemOutput.SysOut)
                             .nativeSignals(false)
                             .build();
-            return Optional.of(new LiveRunView(terminal, style, all, beside, plain));
+            return Optional.of(
+                    new LiveRunView(terminal, style, verbose, backgroundStatus, fallback));
         } catch (IOException | IllegalStateException e) {
             return Optional.empty();
         }
@@ -111,9 +114,9 @@ final class LiveRunView implements EventListener, AutoCloseable {
             case Event.RunEnded _ -> running.clear();
             default -> {}
         }
-        if (!lost) {
+        if (!terminalFailed) {
             List<String> lines = text.lines(event);
-            drawing(() -> {
+            tryDraw(() -> {
                 if (!lines.isEmpty()) {
                     show(List.of());
                     lines.forEach(terminal.writer()::println);
@@ -123,53 +126,55 @@ final class LiveRunView implements EventListener, AutoCloseable {
                 draw();
             });
         }
-        if (lost) {
-            plain.on(event);
+        if (terminalFailed) {
+            fallback.on(event);
         }
     }
 
     @Override
     public Duration patience() {
-        return FROZEN;
+        return FREEZE_TIMEOUT;
     }
 
-    /** Draws; a failure here concerns the terminal only and ends nothing else. */
-    private void drawing(Runnable some) {
-        if (lost) {
+    /** Runs a drawing action. A failure disables the view but does not affect the run. */
+    private void tryDraw(Runnable action) {
+        if (terminalFailed) {
             return;
         }
         try {
-            some.run();
-        } catch (RuntimeException | IOError gone) {
-            LOG.debug("the terminal cannot be drawn on any more", gone);
-            lost = true;
+            action.run();
+        } catch (RuntimeException | IOError e) {
+            LOG.debug("cannot write to the terminal", e);
+            terminalFailed = true;
         }
     }
 
     private void draw() {
-        if (still) {
+        if (paused) {
             return;
         }
         List<String> lines = new ArrayList<>();
         long now = System.nanoTime();
-        int room = Math.max(1, Math.min(MOST_LINES, terminal.getSize().getRows() - 3));
-        running.forEach((place, under) -> {
-            if (lines.size() < room) {
+        int maxLines = Math.max(1, Math.min(MAX_LINES, terminal.getSize().getRows() - 3));
+        running.forEach((place, task) -> {
+            if (lines.size() < maxLines) {
                 lines.add(
                         style.text(" ▸ ")
                                 + style.line(
                                         place.host()
                                                 + "  "
                                                 + place.title()
-                                                + (under.says.isEmpty() ? "" : ": " + under.says))
+                                                + (task.says.isEmpty() ? "" : ": " + task.says))
                                 + "  "
-                                + OutputSanitizer.time(Duration.ofNanos(now - under.since)));
+                                + OutputSanitizer.time(Duration.ofNanos(now - task.since)));
             }
         });
-        if (running.size() > room) {
-            lines.add(style.text("   … and " + (running.size() - room) + " more"));
+        if (running.size() > maxLines) {
+            lines.add(style.text("   … and " + (running.size() - maxLines) + " more"));
         }
-        beside.get().forEach((name, line) -> lines.add("   " + style.line(name + "  " + line)));
+        backgroundStatus
+                .get()
+                .forEach((name, line) -> lines.add("   " + style.line(name + "  " + line)));
         show(lines);
     }
 
@@ -179,7 +184,7 @@ final class LiveRunView implements EventListener, AutoCloseable {
 
     private synchronized void tick() {
         if (!running.isEmpty()) {
-            drawing(this::draw);
+            tryDraw(this::draw);
         }
     }
 
@@ -194,37 +199,37 @@ final class LiveRunView implements EventListener, AutoCloseable {
         }
     }
 
-    /** Makes room for something else until {@link #resume}. */
+    /** Clears the live area and stops drawing until {@link #resume}. */
     synchronized void pause() {
-        drawing(() -> show(List.of()));
-        still = true;
+        tryDraw(() -> show(List.of()));
+        paused = true;
     }
 
     synchronized void resume() {
-        still = false;
-        drawing(() -> {
+        paused = false;
+        tryDraw(() -> {
             display.reset();
             draw();
         });
     }
 
     /**
-     * Clears the live lines; what has happened stays on the screen. A frozen terminal is left as it
+     * Clears the live area and leaves past events on the screen. A frozen terminal is left as it
      * is.
      */
     @Override
     public void close() {
         ticker.interrupt();
-        TimedWrite.attempt(this::leave);
+        TimedWrite.attempt(this::closeTerminal);
     }
 
-    private synchronized void leave() {
-        still = true;
-        drawing(() -> show(List.of()));
+    private synchronized void closeTerminal() {
+        paused = true;
+        tryDraw(() -> show(List.of()));
         try {
             terminal.close();
         } catch (IOException | RuntimeException | IOError e) {
-            // Nothing of ours is lost: the lines are on the screen already.
+            // Safe to ignore: all output has already been written.
             return;
         }
     }

@@ -33,12 +33,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Files as they were read and checked.
+ * The result of reading and checking a command's input files.
  *
- * @param request what the playbooks were read against
- * @param kinds what each of the files is
- * @param playbooks those that could be read
- * @param problems what is wrong, of all files at once
+ * @param request the context in which the playbooks were read
+ * @param kinds the detected type of each file
+ * @param playbooks the playbooks that could be read
+ * @param problems the diagnostics for all files
  */
 record LoadedPlaybooks(
         PlaybookContext request,
@@ -50,7 +50,10 @@ record LoadedPlaybooks(
         playbooks = List.copyOf(playbooks);
     }
 
-    /** Reads playbooks and what they need; inventories among the files count like {@code -i}. */
+    /**
+     * Reads playbooks and their dependencies. Inventories among the files are treated like {@code
+     * -i}.
+     */
     static LoadedPlaybooks of(List<Path> files, PlaybookOptions options) {
         DiagnosticCollector problems = new DiagnosticCollector();
         SequencedMap<Path, DocumentKind> kinds = new LinkedHashMap<>();
@@ -59,23 +62,23 @@ record LoadedPlaybooks(
     }
 
     /**
-     * Reads a playbook that is not in a file.
+     * Reads an in-memory playbook.
      *
-     * @param beside the file that it would be
+     * @param path the nominal path of the playbook
      */
-    static LoadedPlaybooks of(SourceText playbook, Path beside, PlaybookOptions options) {
+    static LoadedPlaybooks of(SourceText playbook, Path path, PlaybookOptions options) {
         return of(
                 new LinkedHashMap<>(),
                 options,
                 new DiagnosticCollector(),
-                Optional.of(reader -> reader.read(playbook, beside)));
+                Optional.of(reader -> reader.read(playbook, path)));
     }
 
     private static LoadedPlaybooks of(
             SequencedMap<Path, DocumentKind> kinds,
             PlaybookOptions options,
             DiagnosticCollector problems,
-            Optional<Function<PlaybookReader, Playbook>> more) {
+            Optional<Function<PlaybookReader, Playbook>> inMemory) {
         List<String> sources = new ArrayList<>(options.hosts().inventories());
         kinds.forEach((file, kind) -> {
             if (kind == DocumentKind.INVENTORY) {
@@ -98,21 +101,21 @@ record LoadedPlaybooks(
                 case PLAYBOOK ->
                         new PlaybookReader(request, problems).read(file).ifPresent(playbooks::add);
                 case VARIABLES -> VariableFile.read(file, problems);
-                case TASKS -> problems.add(tasksAlone(file));
+                case TASKS -> problems.add(taskFileError(file));
                 case INVENTORY -> {}
             }
         });
-        more.ifPresent(m -> playbooks.add(m.apply(new PlaybookReader(request, problems))));
-        inventory.ifPresent(i -> connections(i, playbooks, request.extra(), problems));
+        inMemory.ifPresent(m -> playbooks.add(m.apply(new PlaybookReader(request, problems))));
+        inventory.ifPresent(i -> checkConnections(i, playbooks, request.extra(), problems));
         if (sources.isEmpty()) {
-            noInventory(problems);
+            warnIfInventoryMissing(problems);
         }
         return new LoadedPlaybooks(request, kinds, playbooks, problems);
     }
 
     /**
-     * Files that are no playbooks, where nothing else is wanted: their plays would be none, and a
-     * run of them would seem to be done.
+     * Returns an error for each inventory or variable file passed where a playbook is required.
+     * Such a file has no plays, so running it would appear to succeed.
      */
     List<Diagnostic> misplaced() {
         return kinds.entrySet().stream()
@@ -129,12 +132,12 @@ record LoadedPlaybooks(
                         PlaybookErrorCode.UNKNOWN_KIND_OF_FILE,
                         "`"
                                 + file
-                                + (inventory ? "` is an inventory" : "` is a file of variables")
+                                + (inventory ? "` is an inventory" : "` is a variable file")
                                 + ", not a playbook")
-                .help("give it with `" + (inventory ? "-i " : "-e @") + file + "`");
+                .help("pass it with `" + (inventory ? "-i " : "-e @") + file + "`");
     }
 
-    /** The layer of variables that {@code -e} gives. */
+    /** Returns the variable layer set by {@code -e}. */
     VariableLayers.Layer extra() {
         return layer(request.extra());
     }
@@ -149,19 +152,22 @@ record LoadedPlaybooks(
             return Optional.empty();
         }
         Inventory read = InventoryReader.read(sources, problems);
-        // That a pattern selects nothing of nothing would only be said again.
+        // An empty, invalid inventory would only cause follow-on errors about patterns that match
+        // nothing.
         return read.hosts().isEmpty() && problems.hasErrors()
                 ? Optional.empty()
                 : Optional.of(read);
     }
 
-    /** Hosts that a play works on with the variables they have there, then all others. */
-    private static void connections(
+    /**
+     * Checks connection settings: targeted hosts with their play's variables, then all other hosts.
+     */
+    private static void checkConnections(
             Inventory inventory,
             List<Playbook> playbooks,
             List<InventoryVariable> extra,
             DiagnosticCollector problems) {
-        VariableLayers.Layer strongest = layer(extra);
+        VariableLayers.Layer extraLayer = layer(extra);
         ConnectionSettingsCheck check = new ConnectionSettingsCheck();
         Set<String> used = new HashSet<>();
         for (Playbook playbook : playbooks) {
@@ -170,7 +176,7 @@ record LoadedPlaybooks(
                     used.add(name);
                     inventory
                             .host(name)
-                            .ifPresent(h -> check.used(h, play.names().vars(h).with(strongest)));
+                            .ifPresent(h -> check.used(h, play.names().vars(h).with(extraLayer)));
                 }
             }
         }
@@ -180,8 +186,8 @@ record LoadedPlaybooks(
         check.report(problems);
     }
 
-    /** Names that are not known may well be those of an inventory. */
-    private static void noInventory(DiagnosticCollector problems) {
+    /** Warns that unknown variables may be defined in an inventory that was not passed. */
+    private static void warnIfInventoryMissing(DiagnosticCollector problems) {
         boolean unknown =
                 problems.sorted().stream()
                         .map(Diagnostic::code)
@@ -192,17 +198,16 @@ record LoadedPlaybooks(
             problems.add(
                     Diagnostic.warning(
                                     PlaybookErrorCode.NO_INVENTORY,
-                                    "no inventory was given, so no variables of hosts are known")
-                            .help("give it with `-i INVENTORY`"));
+                                    "no inventory was given, so host variables are unknown")
+                            .help("pass one with `-i INVENTORY`"));
         }
     }
 
-    private static Diagnostic tasksAlone(Path file) {
+    private static Diagnostic taskFileError(Path file) {
         return Diagnostic.error(
                         PlaybookErrorCode.UNKNOWN_KIND_OF_FILE,
                         "`" + file + "` is a list of tasks, not a playbook")
-                .note(
-                        "which hosts and variables its tasks have is said by the playbook that includes it")
+                .note("its hosts and variables come from the playbook that includes it")
                 .help("check that playbook");
     }
 }

@@ -32,12 +32,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "The manual:  share/doc/rappel where rappel is installed, docs in a checkout",
-            "Environment: RAPPEL_STATE  the folder for journals of runs; ~/.local/state/rappel unless given",
-            "             RAPPEL_CACHE  the folder for what can be made again; ~/.cache/rappel unless given"
+            "Manual:      share/doc/rappel in an installation, docs in a checkout",
+            "Environment: RAPPEL_STATE  directory for run journals (default: ~/.local/state/rappel)",
+            "             RAPPEL_CACHE  cache directory (default: ~/.cache/rappel)"
         })
 public final class Main implements Callable<Integer> {
-    /** The commands, in the order of the help. */
+    /** The subcommands, in the order of the help output. */
     private static final List<Class<?>> COMMANDS =
             List.of(
                     CheckCommand.class,
@@ -62,14 +62,14 @@ public final class Main implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    private final SignalHandling interruption;
+    private final SignalHandling signals;
 
-    private Main(SignalHandling interruption) {
-        this.interruption = interruption;
+    private Main(SignalHandling signals) {
+        this.signals = signals;
     }
 
     SignalHandling interruption() {
-        return interruption;
+        return signals;
     }
 
     /** Reads the version from the jar or the build's output. */
@@ -84,45 +84,50 @@ public final class Main implements Callable<Integer> {
     public static void main(String[] args) {
         CarrierThreadWatchdog.watch();
         if (args.length > 0 && CONNECTING.contains(args[0])) {
-            // Beside the arguments and the files; no host is spoken to before those are right.
+            // Warms up SSH while arguments and files are parsed. No host is contacted until they
+            // are valid.
             HostConnections.prepare();
         }
-        SignalHandling interruption = SignalHandling.of(Thread.currentThread());
+        SignalHandling signals = SignalHandling.of(Thread.currentThread());
         StandardOutput out = new StandardOutput();
         PrintWriter writer = out.writer();
-        int code = interruption.code(commandLine(interruption, args).setOut(writer).execute(args));
+        int code = signals.code(commandLine(signals, args).setOut(writer).execute(args));
         writer.flush();
-        int shown = shown(code, out);
+        int shown = finalExitCode(code, out);
         TimedWrite.attempt(() -> System.exit(shown));
         Runtime.getRuntime().halt(shown);
     }
 
-    /** The exit code once output was flushed: a result that could not be shown is no success. */
-    private static int shown(int code, StandardOutput out) {
-        Optional<String> trouble = out.trouble();
-        trouble.ifPresent(
-                why -> System.err.println("rappel: standard output could not be written: " + why));
-        return trouble.isPresent() && code == ExitCode.DONE.number()
+    /**
+     * Returns the final exit code: success becomes an error if standard output could not be
+     * written.
+     */
+    private static int finalExitCode(int code, StandardOutput out) {
+        Optional<String> writeError = out.trouble();
+        writeError.ifPresent(
+                why -> System.err.println("rappel: cannot write to standard output: " + why));
+        return writeError.isPresent() && code == ExitCode.DONE.number()
                 ? ExitCode.INTERNAL_ERROR.number()
                 : code;
     }
 
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "say which command");
+        throw new ParameterException(spec.commandLine(), "missing command");
     }
 
-    /** The parser for the arguments of any command. */
+    /** Creates the command-line parser. */
     public static CommandLine commandLine(String... args) {
         return commandLine(SignalHandling.none(), args);
     }
 
     /**
-     * The parser for these arguments: with the one command that they begin with, with none for the
-     * version, or with all of them. Setting one up costs a tenth of what a short command takes.
+     * Creates a parser with only the subcommands that the arguments need: the one they name, none
+     * for {@code --version}, otherwise all. Each subcommand adds about a tenth to a short command's
+     * run time.
      */
-    private static CommandLine commandLine(SignalHandling interruption, String... args) {
-        CommandLine commandLine = new CommandLine(new Main(interruption));
+    private static CommandLine commandLine(SignalHandling signals, String... args) {
+        CommandLine commandLine = new CommandLine(new Main(signals));
         List<Class<?>> named =
                 COMMANDS.stream().filter(c -> args.length > 0 && name(c).equals(args[0])).toList();
         boolean all =
@@ -130,14 +135,15 @@ public final class Main implements Callable<Integer> {
                         && (named.isEmpty() || named.contains(CommandLine.HelpCommand.class));
         (all ? COMMANDS : named).forEach(commandLine::addSubcommand);
         commandLine
-                .setParameterExceptionHandler((e, words) -> misused(e))
-                .setExecutionExceptionHandler((e, command, parsed) -> failed(e, command.getErr()))
-                // `-e @FILE` and `-l @FILE` are read by those who know what they hold.
+                .setParameterExceptionHandler((e, arguments) -> reportUsageError(e))
+                .setExecutionExceptionHandler(
+                        (e, command, parsed) -> reportFailure(e, command.getErr()))
+                // `-e @FILE` and `-l @FILE` are handled by the options themselves.
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, Main::path)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true);
-        letOptionsPass(commandLine);
+        enablePassThrough(commandLine);
         return commandLine;
     }
 
@@ -145,9 +151,9 @@ public final class Main implements Callable<Integer> {
         return command.getAnnotation(Command.class).name();
     }
 
-    private static void letOptionsPass(CommandLine command) {
+    private static void enablePassThrough(CommandLine command) {
         command.setStopAtPositional(command.getCommand() instanceof PassThroughCommand);
-        command.getSubcommands().values().forEach(Main::letOptionsPass);
+        command.getSubcommands().values().forEach(Main::enablePassThrough);
     }
 
     static Path path(String text) {
@@ -160,32 +166,31 @@ public final class Main implements Callable<Integer> {
             throw new TypeConversionException(
                     "`"
                             + text
-                            + "` has characters that this locale does not know; run with LC_ALL=C.UTF-8");
+                            + "` contains characters that the current locale cannot encode; run with LC_ALL=C.UTF-8");
         }
     }
 
-    private static int misused(ParameterException e) {
+    private static int reportUsageError(ParameterException e) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
-        String what = Optional.ofNullable(e.getMessage()).orElse("wrong arguments");
+        String what = Optional.ofNullable(e.getMessage()).orElse("invalid arguments");
         err.println("rappel: " + what.replaceFirst("^Error: ", ""));
-        Optional<String> instead =
+        Optional<String> hint =
                 e instanceof UnmatchedArgumentException unmatched
                         ? AnsibleOptionHints.instead(unmatched.getUnmatched())
                         : Optional.empty();
-        if (instead.isEmpty()) {
+        if (hint.isEmpty()) {
             UnmatchedArgumentException.printSuggestions(e, err);
         }
-        err.println(
-                "  help: " + instead.orElse(command.getCommandSpec().qualifiedName() + " --help"));
+        err.println("  help: " + hint.orElse(command.getCommandSpec().qualifiedName() + " --help"));
         err.flush();
         return ExitCode.USAGE.number();
     }
 
-    private static int failed(Exception e, PrintWriter err) {
+    private static int reportFailure(Exception e, PrintWriter err) {
         return switch (e) {
             case Failure failure -> {
-                // All secrets in it are masked already.
+                // Secrets in the failure are already masked.
                 new FailureText(OutputCapabilities.err(new KnownSecrets()))
                         .lines("rappel: ", failure)
                         .forEach(err::println);

@@ -11,23 +11,23 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The page that describes a module. */
+/** Prints the reference page of a module. */
 final class ModulePage {
-    private static final int WIDEST = 100;
-    private static final Pattern WORDS = Pattern.compile("\\s+");
+    private static final int MAX_WIDTH = 100;
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
 
     private final PrintWriter out;
     private final int width;
 
     ModulePage(PrintWriter out, int width) {
         this.out = out;
-        this.width = Math.min(WIDEST, Math.max(40, width));
+        this.width = Math.min(MAX_WIDTH, Math.max(40, width));
     }
 
     void list(Collection<ModuleSpec<?>> specs) {
         int longest = specs.stream().mapToInt(s -> s.name().length()).max().orElse(0);
         for (ModuleSpec<?> spec : specs) {
-            hanging(
+            printWrapped(
                     spec.name() + " ".repeat(longest - spec.name().length() + 2),
                     summary(spec.doc()));
         }
@@ -36,25 +36,26 @@ final class ModulePage {
     void describe(ModuleSpec<?> spec) {
         out.println(spec.name());
         out.println();
-        hanging("  ", spec.doc());
+        printWrapped("  ", spec.doc());
         if (!spec.arguments().isEmpty()) {
-            head("Arguments");
+            printHeading("Arguments");
             spec.arguments().forEach(a -> argument(spec, a));
         }
         spec.anyName()
                 .ifPresent(_ -> {
                     out.println();
-                    hanging("  ", "Arguments of any other name are values that the task sets.");
+                    printWrapped("  ", "Any other argument defines a value that the task sets.");
                 });
         for (ExclusiveArguments choice : spec.choices()) {
             out.println();
             String names = String.join(", ", choice.names());
-            hanging("  ", (choice.required() ? "Exactly" : "At most") + " one of: " + names + ".");
+            printWrapped(
+                    "  ", (choice.required() ? "Exactly" : "At most") + " one of: " + names + ".");
         }
         facts("Result, with `register`", all(spec));
         facts("Facts", spec.facts());
         if (!spec.example().isBlank()) {
-            head("Example");
+            printHeading("Example");
             spec.example().stripTrailing().lines().forEach(l -> out.println("    " + l));
         }
         out.println();
@@ -77,31 +78,32 @@ final class ModulePage {
             case VALUE -> {}
             case CONDITION -> kind.add("each a condition");
             case EXPRESSION -> kind.add("an expression");
-            case FILE -> kind.add("a file on this machine");
-            case TEMPLATE -> kind.add("a template on this machine");
+            case FILE -> kind.add("a file on the controller");
+            case TEMPLATE -> kind.add("a template on the controller");
         }
         if (spec.freeForm().filter(argument.name()::equals).isPresent()) {
-            kind.add("may stand right after the module's name");
+            kind.add("may be given free-form, after the module name");
         }
-        hanging("  " + argument.name() + "  ", String.join("; ", kind));
-        hanging("      ", argument.doc());
+        printWrapped("  " + argument.name() + "  ", String.join("; ", kind));
+        printWrapped("      ", argument.doc());
         argument.variable()
-                .ifPresent(v -> hanging("      ", "Left out: the variable " + v + ", if set."));
-        argument.example().ifPresent(e -> hanging("      ", "Such as: " + e));
+                .ifPresent(
+                        v -> printWrapped("      ", "Defaults to the variable " + v + ", if set."));
+        argument.example().ifPresent(e -> printWrapped("      ", "Example: " + e));
     }
 
     private void facts(String title, List<DeclaredOutput> facts) {
         if (facts.isEmpty()) {
             return;
         }
-        head(title);
+        printHeading(title);
         for (DeclaredOutput fact : facts) {
-            hanging("  " + fact.name() + "  ", TypeNames.name(fact.type()));
-            hanging("      ", fact.doc());
+            printWrapped("  " + fact.name() + "  ", TypeNames.name(fact.type()));
+            printWrapped("      ", fact.doc());
         }
     }
 
-    private void head(String title) {
+    private void printHeading(String title) {
         out.println();
         out.println("  " + title);
         out.println();
@@ -112,14 +114,14 @@ final class ModulePage {
         return end < 0 ? doc.strip() : doc.substring(0, end + 1);
     }
 
-    /** Text after a first part, its further lines indented as deep. */
-    private void hanging(String first, String text) {
-        StringBuilder line = new StringBuilder(first);
+    /** Prints a prefix followed by wrapped text with a hanging indent. */
+    private void printWrapped(String prefix, String text) {
+        StringBuilder line = new StringBuilder(prefix);
         boolean empty = true;
-        for (String word : WORDS.split(text.strip(), -1)) {
+        for (String word : WHITESPACE.split(text.strip(), -1)) {
             if (!empty && line.length() + 1 + word.length() > width) {
                 out.println(line);
-                line = new StringBuilder(" ".repeat(first.length()));
+                line = new StringBuilder(" ".repeat(prefix.length()));
                 empty = true;
             }
             line.append(empty ? "" : " ").append(word);

@@ -12,16 +12,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The reference of the modules, made from what they declare. */
+/** Prints the module reference, generated from the modules' declarations. */
 @Command(
         name = "modules",
         mixinStandardHelpOptions = true,
         description = {
-            "Lists the modules that tasks can use, or describes some of them.",
-            "What is printed is what playbooks are checked against."
+            "Lists the available modules, or describes the named ones.",
+            "Playbooks are validated against these same declarations."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:printed", "64:there is no such module"})
+        exitCodeList = {" 0:success", "64:unknown module"})
 final class ModulesCommand implements Callable<Integer> {
     private static final int WIDTH = 100;
 
@@ -30,7 +30,7 @@ final class ModulesCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "Modules to describe; without a name all are listed.")
+            description = "Modules to describe (default: list all modules).")
     private List<String> names = List.of();
 
     @Override
@@ -51,7 +51,7 @@ final class ModulesCommand implements Callable<Integer> {
     private static ModuleSpec<?> find(Modules modules, String name) throws Failure {
         return modules.find(name)
                 .orElseThrow(() ->
-                        Failure.of(Failure.Kind.USAGE, "there is no module \"" + name + "\"")
+                        Failure.of(Failure.Kind.USAGE, "unknown module \"" + name + "\"")
                                 .help(
                                         DidYouMean.question(name, modules.names())
                                                 .orElse("list them with rappel modules")));

@@ -14,7 +14,7 @@ final class OutputCapabilities {
     private OutputCapabilities() {}
 
     static OutputSanitizer out(KnownSecrets secrets) {
-        return new OutputSanitizer(look("stdout.encoding"), secrets);
+        return new OutputSanitizer(detect("stdout.encoding"), secrets);
     }
 
     static OutputSanitizer err(KnownSecrets secrets) {
@@ -22,17 +22,20 @@ final class OutputCapabilities {
     }
 
     static TerminalCapabilities err() {
-        return look("stderr.encoding");
+        return detect("stderr.encoding");
     }
 
-    /** Colour by the usual conventions: NO_COLOR, CLICOLOR_FORCE, a terminal that is not dumb. */
-    private static TerminalCapabilities look(String encoding) {
+    /**
+     * Detects colour support by the usual conventions: NO_COLOR, CLICOLOR_FORCE and a terminal that
+     * is not dumb.
+     */
+    private static TerminalCapabilities detect(String encoding) {
         Charset charset = Charset.forName(System.getProperty(encoding, "UTF-8"));
         boolean colour = Ansi.AUTO.enabled() && (!isDumb() || System.getenv(FORCE) != null);
         return new TerminalCapabilities(colour, charset, WIDTH);
     }
 
-    /** Whether the terminal can do no more than print one line after the other. */
+    /** Whether the terminal lacks cursor control. */
     static boolean isDumb() {
         return "dumb".equals(System.getenv("TERM"));
     }

@@ -17,24 +17,27 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Makes a plan, shows it, has it approved and runs it, for every command that does. */
+/**
+ * Creates a plan, shows it, asks for approval and runs it. Shared by {@code run} and {@code
+ * resume}.
+ */
 final class PlanAndRun {
     private final CommandSpec spec;
     private final ConnectingCommandOptions work;
-    private final RunOptions how;
-    private final CommandOutput outlets;
+    private final RunOptions runOptions;
+    private final CommandOutput output;
 
-    /** What to offer if the command fails before its run begins. */
+    /** The commands to suggest if the command fails before the run starts. */
     private List<NextCommand> next = List.of();
 
     /**
-     * @param spec of the command that runs it
+     * @param spec the calling command
      */
-    PlanAndRun(CommandSpec spec, ConnectingCommandOptions work, RunOptions how) {
+    PlanAndRun(CommandSpec spec, ConnectingCommandOptions work, RunOptions runOptions) {
         this.spec = spec;
         this.work = work;
-        this.how = how;
-        this.outlets =
+        this.runOptions = runOptions;
+        this.output =
                 new CommandOutput(
                         spec.commandLine().getOut(),
                         spec.commandLine().getErr(),
@@ -42,7 +45,7 @@ final class PlanAndRun {
                         new KnownSecrets());
     }
 
-    /** The work of a command. */
+    /** The body of a command. */
     interface Work {
         ExitCode done(PlanAndRun run) throws Failure, InterruptedException;
     }
@@ -52,28 +55,27 @@ final class PlanAndRun {
         void check(Plan now) throws Failure;
     }
 
-    /** Runs it and reports a failure to machines too. */
+    /** Runs the command, and also reports a failure as JSON if {@code --json} is set. */
     int telling(Work work) throws Failure, InterruptedException {
-        return outlets.telling(() -> work.done(this).number(), () -> next);
+        return output.telling(() -> work.done(this).number(), () -> next);
     }
 
-    /** Sets the commands to offer if the plan turns out to be blocked or stale. */
+    /** Sets the commands to suggest if the plan turns out to be blocked or stale. */
     void offer(List<NextCommand> commands) {
         next = List.copyOf(commands);
     }
 
     CommandOutput outlets() {
-        return outlets;
+        return output;
     }
 
     KnownSecrets secrets() {
-        return outlets.secrets();
+        return output.secrets();
     }
 
     /**
-     * @param become whether tasks that say nothing of it run as root, besides when the command's
-     *     own words say so
-     * @param resumed the run that this one resumes
+     * @param become whether tasks run as root by default, even without {@code --become}
+     * @param resumed the run being resumed
      */
     ExitCode go(
             List<Path> playbooks,
@@ -82,9 +84,9 @@ final class PlanAndRun {
             Optional<RecordedRun> resumed,
             Condition condition)
             throws Failure, InterruptedException {
-        Duration reconnect = how.reconnect();
+        Duration reconnect = runOptions.reconnect();
         try (PlanCreation planning =
-                new PlanCreation(outlets, work, work.become() || become, resumed)) {
+                new PlanCreation(output, work, work.become() || become, resumed)) {
             return switch (planning.plan(playbooks, options)) {
                 case PlanCreation.Result.Ended(ExitCode code) -> code;
                 case PlanCreation.Result.Made made -> {
@@ -92,8 +94,8 @@ final class PlanAndRun {
                         offer(List.of(new NextCommands(made.plan(), secrets()).plan()));
                     }
 
-                    // The reason why the new plan is blocked says more than that the saved one is
-                    // out of date.
+                    // If the new plan is blocked, its blocker is more useful than reporting that
+                    // the saved plan is stale.
                     if (!made.plan().blocked()) {
                         condition.check(made.plan());
                     }
@@ -106,28 +108,28 @@ final class PlanAndRun {
     private ExitCode run(PlanCreation.Result.Made made, Duration reconnect)
             throws Failure, InterruptedException {
         Plan plan = made.plan();
-        if (!outlets.json()) {
+        if (!output.json()) {
             PlanText text =
                     new PlanText(
                             OutputCapabilities.out(secrets()),
                             work.verbose(),
                             ZoneId.systemDefault());
-            outlets.text(text.lines(plan, made.took()));
-            outlets.text(List.of(text.end(plan, Optional.empty())));
+            output.text(text.lines(plan, made.took()));
+            output.text(List.of(text.end(plan, Optional.empty())));
         }
         if (plan.blocked()) {
             throw BlockedPlanText.of(plan);
         }
-        if (!made.speaks() && !outlets.json() && plan.outlooks().allMatch(PlanAndRun::idle)) {
-            return ExitCode.DONE; // all that a run would do is look once more
+        if (!made.speaks() && !output.json() && plan.outlooks().allMatch(PlanAndRun::isNoOp)) {
+            return ExitCode.DONE; // a run would only repeat the same checks
         }
         offer(List.of());
-        if (!agreed(plan)) {
+        if (!isApproved(plan)) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
                     .why("nothing was touched");
         }
         Event.RunEnded ended =
-                new RunExecution(outlets, work.verbose(), interruption(), reconnect).run(made);
+                new RunExecution(output, work.verbose(), interruption(), reconnect).run(made);
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
     }
 
@@ -137,24 +139,23 @@ final class PlanAndRun {
                 : SignalHandling.none();
     }
 
-    private static boolean idle(PlannedOutcome outcome) {
+    private static boolean isNoOp(PlannedOutcome outcome) {
         return outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped;
     }
 
-    /** Asks for consent, unless nothing is changed. */
-    private boolean agreed(Plan plan) throws Failure, InterruptedException {
+    /** Asks for approval, unless the plan changes nothing. */
+    private boolean isApproved(Plan plan) throws Failure, InterruptedException {
         boolean harmless =
                 !plan.changes()
                         && plan.outlooks().noneMatch(PlannedOutcome.Later.class::isInstance);
-        if (how.yes() || harmless) {
+        if (runOptions.yes() || harmless) {
             return true;
         }
-        Optional<Console> console =
-                outlets.json() ? Optional.empty() : TerminalQuestions.terminal();
+        Optional<Console> console = output.json() ? Optional.empty() : TerminalQuestions.terminal();
         if (console.isEmpty()) {
-            throw Failure.of(Failure.Kind.REFUSED, "not run: somebody has to approve the plan")
-                    .why("there is no terminal to ask on; nothing was touched")
-                    .help("approve it beforehand with --yes");
+            throw Failure.of(Failure.Kind.REFUSED, "not run: the plan requires approval")
+                    .why("there is no terminal to prompt on; nothing was touched")
+                    .help("approve it in advance with --yes");
         }
         return TerminalQuestions.agreed(console.get(), "Run it?");
     }

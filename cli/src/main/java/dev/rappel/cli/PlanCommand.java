@@ -20,23 +20,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows what a run would change, and changes nothing. */
+/** Shows what a run would change, without changing anything. */
 @Command(
         name = "plan",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows what a run of these playbooks would change, and changes nothing.",
-            "The plan is saved; `rappel run` takes it, and refuses when the hosts or the files"
-                    + " are no longer what the plan saw."
+            "Shows what a run of the playbooks would change, without changing anything.",
+            "The plan is saved for `rappel run`, which rejects it if the hosts or files have changed since."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:the plan was made",
-            " 2:with --detailed-exitcode: something would change, or may",
-            " 4:a run would be blocked",
-            " 7:a host cannot be reached or refuses the login",
-            "64:called wrongly",
-            "65:a file is wrong"
+            " 0:success",
+            " 2:with --detailed-exitcode: there are changes, or may be",
+            " 4:the plan is blocked",
+            " 7:a host is unreachable or refused the login",
+            "64:usage error",
+            "65:invalid input file"
         })
 final class PlanCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -45,17 +44,18 @@ final class PlanCommand implements Callable<Integer> {
             paramLabel = "PLAYBOOK",
             arity = "1..*",
             converter = PlaybookFinder.class,
-            description = "What to plan: files, or names that `rappel playbooks` lists.")
+            description = "Playbook files, or names listed by `rappel playbooks`.")
     private List<Path> files = List.of();
 
     @Mixin private PlaybookOptions options = new PlaybookOptions();
 
-    @Mixin private ConnectingCommandOptions work = new ConnectingCommandOptions();
+    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Where to save the plan (default: plan-….json in this folder).")
+            description =
+                    "File to save the plan to (default: plan-….json in the current directory).")
     private @Nullable Path out;
 
     @Option(names = "--no-save", description = "Do not save the plan.")
@@ -64,39 +64,39 @@ final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--detailed-exitcode",
             description =
-                    "End with 2 when something would change, or when that is known only later; with 0"
-                            + " when nothing would.")
+                    "Exit with 2 if there are changes or they can only be determined at run time, and with 0 if there are none.")
     private boolean detailed;
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         KnownSecrets secrets = new KnownSecrets();
-        CommandOutput outlets =
+        CommandOutput output =
                 new CommandOutput(
                         spec.commandLine().getOut(),
                         spec.commandLine().getErr(),
-                        work.json(),
+                        connectionOptions.json(),
                         secrets);
-        return outlets.telling(() -> call(outlets));
+        return output.telling(() -> call(output));
     }
 
-    private int call(CommandOutput outlets) throws Failure, InterruptedException {
-        KnownSecrets secrets = outlets.secrets();
+    private int call(CommandOutput output) throws Failure, InterruptedException {
+        KnownSecrets secrets = output.secrets();
         Optional<SavedPlan> old = SavedPlan.among(files);
         if (old.isPresent()) {
-            throw Failure.of(Failure.Kind.USAGE, old.get().file() + " is a plan already")
+            throw Failure.of(Failure.Kind.USAGE, old.get().file() + " is already a plan")
                     .help(
                             "rappel run "
                                     + old.get().file()
-                                    + "; or make it anew: rappel plan "
+                                    + "; or plan again: rappel plan "
                                     + old.get().plan().asked().words());
         }
-        try (PlanCreation planning = new PlanCreation(outlets, work, work.become())) {
+        try (PlanCreation planning =
+                new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.plan(files, options)) {
                 case PlanCreation.Result.Ended(ExitCode code) -> code.number();
                 case PlanCreation.Result.Made made -> {
                     Optional<Path> saved = save(made.plan(), secrets);
-                    show(made, saved, outlets);
+                    show(made, saved, output);
                     yield code(made.plan(), detailed).number();
                 }
             };
@@ -104,8 +104,9 @@ final class PlanCommand implements Callable<Integer> {
     }
 
     private Optional<Path> save(Plan plan, KnownSecrets secrets) throws Failure {
-        boolean worthIt = out != null || plan.changes() || plan.blocked() || unsettled(plan);
-        if (noSave || !worthIt) {
+        boolean shouldSave =
+                out != null || plan.changes() || plan.blocked() || hasDeferredTasks(plan);
+        if (noSave || !shouldSave) {
             return Optional.empty();
         }
         Path file = out == null ? Path.of("plan-" + plan.id() + ".json") : out;
@@ -113,30 +114,30 @@ final class PlanCommand implements Callable<Integer> {
         return Optional.of(file);
     }
 
-    /** Whether a run may come to do more than can be told now. */
-    private static boolean unsettled(Plan plan) {
+    /** Whether the plan has tasks whose outcome is only known at run time. */
+    private static boolean hasDeferredTasks(Plan plan) {
         return plan.outlooks().anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
-    private void show(PlanCreation.Result.Made made, Optional<Path> saved, CommandOutput outlets) {
-        if (outlets.json()) {
-            outlets.line(new PlanJson(outlets.secrets()).write(made.plan()));
+    private void show(PlanCreation.Result.Made made, Optional<Path> saved, CommandOutput output) {
+        if (output.json()) {
+            output.line(new PlanJson(output.secrets()).write(made.plan()));
             return;
         }
         PlanText text =
                 new PlanText(
-                        OutputCapabilities.out(outlets.secrets()),
-                        work.verbose(),
+                        OutputCapabilities.out(output.secrets()),
+                        connectionOptions.verbose(),
                         ZoneId.systemDefault());
-        outlets.text(text.lines(made.plan(), made.took()));
-        outlets.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
+        output.text(text.lines(made.plan(), made.took()));
+        output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
     }
 
     static ExitCode code(Plan plan, boolean detailed) {
         if (plan.blocked()) {
             return ExitCode.REFUSED;
         }
-        return detailed && (plan.changes() || unsettled(plan))
+        return detailed && (plan.changes() || hasDeferredTasks(plan))
                 ? ExitCode.CHANGES_PRESENT
                 : ExitCode.DONE;
     }

@@ -24,25 +24,25 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Makes a plan from files, in the same way for {@code plan} and {@code run}: read everything, say
- * all that is wrong, connect to all hosts, observe them.
+ * Creates a plan for both {@code plan} and {@code run}: reads the files, reports all errors,
+ * connects to the hosts and observes them.
  */
 final class PlanCreation implements AutoCloseable {
-    private static final String LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+    private static final String ID_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
-    private final CommandOutput outlets;
-    private final ConnectingCommandOptions work;
+    private final CommandOutput output;
+    private final ConnectingCommandOptions connectionOptions;
     private final boolean become;
     private final Optional<RecordedRun> resumed;
     private Optional<PlaybookSession> site = Optional.empty();
 
-    /** The end of the preparation. */
+    /** The outcome of planning. */
     sealed interface Result {
         /**
-         * The plan, with all that it was made of.
+         * The plan and the session that produced it.
          *
-         * @param speaks whether a run of it would tell something, though it may change nothing
-         * @param whole whether it is for all hosts, and none had to be left out
+         * @param speaks whether a run would print messages even if it changes nothing
+         * @param whole whether the plan covers all hosts, with none skipped as unreachable
          */
         record Made(
                 Plan plan,
@@ -53,119 +53,119 @@ final class PlanCreation implements AutoCloseable {
                 boolean whole)
                 implements Result {}
 
-        /** No plan; the reasons have been shown. */
+        /** Planning failed, and the reasons have been printed. */
         record Ended(ExitCode code) implements Result {}
     }
 
     /**
-     * @param become whether tasks that say nothing of it run as root
+     * @param become whether tasks run as root by default
      */
-    PlanCreation(CommandOutput outlets, ConnectingCommandOptions work, boolean become) {
-        this(outlets, work, become, Optional.empty());
+    PlanCreation(CommandOutput output, ConnectingCommandOptions connectionOptions, boolean become) {
+        this(output, connectionOptions, become, Optional.empty());
     }
 
     /**
      * @param resumed the run that the plan resumes
      */
     PlanCreation(
-            CommandOutput outlets,
-            ConnectingCommandOptions work,
+            CommandOutput output,
+            ConnectingCommandOptions connectionOptions,
             boolean become,
             Optional<RecordedRun> resumed) {
         this.resumed = resumed;
-        this.outlets = outlets;
-        this.work = work;
+        this.output = output;
+        this.connectionOptions = connectionOptions;
         this.become = become;
     }
 
     Result plan(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
-        LoadedPlaybooks reading = LoadedPlaybooks.of(files, options);
-        if (!reading.problems().hasErrors()) {
-            reading.misplaced().forEach(reading.problems()::add);
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
+        if (!loaded.problems().hasErrors()) {
+            loaded.misplaced().forEach(loaded.problems()::add);
         }
-        return plan(reading, options.asked(files, become), false);
+        return plan(loaded, options.asked(files, become), false);
     }
 
-    /** Looks at the hosts that can be worked on, and says of the others why they cannot. */
-    Result look(LoadedPlaybooks reading, PlanRequest asked) throws Failure, InterruptedException {
-        return plan(reading, asked, true);
+    /** Observes the reachable hosts and reports the unreachable ones. */
+    Result look(LoadedPlaybooks loaded, PlanRequest request) throws Failure, InterruptedException {
+        return plan(loaded, request, true);
     }
 
-    private Result plan(LoadedPlaybooks reading, PlanRequest asked, boolean inPart)
+    private Result plan(LoadedPlaybooks loaded, PlanRequest request, boolean allowPartial)
             throws Failure, InterruptedException {
-        DiagnosticCollector problems = reading.problems();
-        Optional<Inventory> inventory = reading.request().inventory();
+        DiagnosticCollector problems = loaded.problems();
+        Optional<Inventory> inventory = loaded.request().inventory();
         if (problems.hasErrors()) {
-            outlets.problems(problems);
+            output.problems(problems);
             return new Result.Ended(ExitCode.INVALID);
         }
         if (inventory.isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no hosts")
-                    .help("give it with -i INVENTORY");
+                    .help("pass one with -i INVENTORY");
         }
-        MissingLocalFileCheck.missing(reading.playbooks(), inventory.get()).forEach(problems::add);
-        KnownSecrets secrets = outlets.secrets();
+        MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get()).forEach(problems::add);
+        KnownSecrets secrets = output.secrets();
         ConnectionSettingsByHost connections =
-                ConnectionSettingsByHost.of(reading, inventory.get(), secrets, problems);
+                ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, problems);
         Map<String, ConnectionSettings> all = connections.all();
         CallResolver calls =
                 new CallResolver(
-                        reading.request().modules(),
+                        loaded.request().modules(),
                         all,
                         become,
                         secrets,
-                        reading.playbooks(),
+                        loaded.playbooks(),
                         resumed.map(run -> run.missed().changes()).orElse(Set.of()),
                         resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
         if (!problems.hasErrors()) {
-            OfflineTaskCheck.wrong(reading.playbooks(), calls, inventory.get(), secrets)
+            OfflineTaskCheck.wrong(loaded.playbooks(), calls, inventory.get(), secrets)
                     .forEach(problems::add);
         }
-        outlets.problems(problems);
+        output.problems(problems);
         if (problems.hasErrors()) {
             return new Result.Ended(ExitCode.INVALID);
         }
-        // Nobody types a password only to hear that a file is wrong.
-        EnteredPasswords passwords = work.passwords();
+        // Prompt only after validation, so that the user does not enter a password in vain.
+        EnteredPasswords passwords = connectionOptions.passwords();
         passwords.hide(secrets);
-        PlaybookSession made =
+        PlaybookSession opened =
                 new PlaybookSession(
-                        reading,
+                        loaded,
                         inventory.get(),
                         connections.used(),
                         calls,
                         HostConnections.open(
                                 connections.targets(passwords), TerminalQuestions.passphrases()),
                         secrets,
-                        work.forks());
-        site = Optional.of(made);
-        SequencedMap<String, Failure> unreachable = made.connect();
+                        connectionOptions.forks());
+        site = Optional.of(opened);
+        SequencedMap<String, Failure> unreachable = opened.connect();
         if (!unreachable.isEmpty()) {
-            boolean spares = made.spares(unreachable.keySet());
-            outlets.unreachable(unreachable, made.hosts().size(), spares);
-            if (!spares && (!inPart || unreachable.size() == made.hosts().size())) {
+            boolean continues = opened.spares(unreachable.keySet());
+            output.unreachable(unreachable, opened.hosts().size(), continues);
+            if (!continues && (!allowPartial || unreachable.size() == opened.hosts().size())) {
                 return new Result.Ended(ExitCode.UNREACHABLE);
             }
-            made = made.without(unreachable.keySet());
+            opened = opened.without(unreachable.keySet());
         }
         long start = System.nanoTime();
         PlaybookSession.Planned planned =
-                made.plan(newId(), asked, List.copyOf(unreachable.keySet()));
+                opened.plan(newId(), request, List.copyOf(unreachable.keySet()));
         return new Result.Made(
                 planned.plan(),
                 planned.world(),
                 planned.speaks(),
-                made,
+                opened,
                 Duration.ofNanos(System.nanoTime() - start),
                 unreachable.isEmpty());
     }
 
-    /** Three letters and digits that cannot be taken for each other. */
+    /** Generates a three-character ID without easily confused letters and digits. */
     static String newId() {
         SecureRandom random = new SecureRandom();
         StringBuilder id = new StringBuilder();
         while (id.length() < 3) {
-            id.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+            id.append(ID_ALPHABET.charAt(random.nextInt(ID_ALPHABET.length())));
         }
         return id.toString();
     }

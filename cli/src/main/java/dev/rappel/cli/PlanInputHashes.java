@@ -21,20 +21,20 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The local files that take part in a plan, with their hashes. */
+/** Hashes the local files that a plan depends on. */
 final class PlanInputHashes {
-    private final LocalFileDigestCache contents = new LocalFileDigestCache();
+    private final LocalFileDigestCache digests = new LocalFileDigestCache();
     private final SortedMap<String, String> hashes = new TreeMap<>();
 
     private PlanInputHashes() {}
 
     static List<Plan.FileHash> of(
-            LoadedPlaybooks reading, Inventory inventory, List<PlayPlan> plays) {
+            LoadedPlaybooks loaded, Inventory inventory, List<PlayPlan> plays) {
         PlanInputHashes files = new PlanInputHashes();
-        reading.kinds().sequencedKeySet().forEach(files::add);
+        loaded.kinds().sequencedKeySet().forEach(files::add);
         inventory.hosts().forEach(h -> files.add(h.declared()));
         inventory.groups().forEach(g -> files.add(inventory.vars(g)));
-        for (Playbook playbook : reading.playbooks()) {
+        for (Playbook playbook : loaded.playbooks()) {
             for (Play play : playbook.plays()) {
                 files.add(play.span());
                 play.hosts().stream()
@@ -79,21 +79,21 @@ final class PlanInputHashes {
         }
     }
 
-    /** Adds the file of a span; text that was typed on the command line has none. */
+    /** Adds the source file of a span. Text from the command line has none. */
     private void add(SourceSpan span) {
         SourceText source = span.source();
         try {
             add(Path.of(source.name()));
         } catch (InvalidPathException e) {
-            // No file has such a name, so none is left out.
+            // Not a valid path, so there is no file to hash.
             return;
         }
     }
 
     private void add(Path file) {
-        Path whole = file.toAbsolutePath().normalize();
-        if (!hashes.containsKey(whole.toString()) && Files.isRegularFile(whole)) {
-            hashes.put(whole.toString(), contents.file(whole).sha256());
+        Path absolute = file.toAbsolutePath().normalize();
+        if (!hashes.containsKey(absolute.toString()) && Files.isRegularFile(absolute)) {
+            hashes.put(absolute.toString(), digests.file(absolute).sha256());
         }
     }
 }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 
 /**
- * Finds the file that a word of the command line means: one of that name, with {@code .yml} or
- * without, and where there is none, a playbook that rappel comes with.
+ * Resolves a playbook argument to a file of that name, with or without {@code .yml}, and otherwise
+ * to a shipped playbook.
  */
 final class PlaybookFinder implements ITypeConverter<Path> {
     private final ShippedFiles shipped;
@@ -21,17 +21,17 @@ final class PlaybookFinder implements ITypeConverter<Path> {
     }
 
     @Override
-    public Path convert(String word) {
-        Path path = Main.path(word);
-        // A folder of that name holds an inventory, or something else altogether.
+    public Path convert(String argument) {
+        Path path = Main.path(argument);
+        // A directory of the same name, such as an inventory, must not hide a shipped playbook.
         if (path.getNameCount() != 1 || path.isAbsolute() || Files.isRegularFile(path)) {
             return path;
         }
-        Path beside = Path.of(word + ".yml");
-        if (Files.isRegularFile(beside)) {
-            return beside;
+        Path withExtension = Path.of(argument + ".yml");
+        if (Files.isRegularFile(withExtension)) {
+            return withExtension;
         }
-        Optional<Path> found = shipped.playbook(word);
+        Optional<Path> found = shipped.playbook(argument);
         return found.orElse(path);
     }
 }

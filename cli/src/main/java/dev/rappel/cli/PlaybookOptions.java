@@ -13,34 +13,35 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Options that choose hosts, variables and tasks, the same for every command that reads playbooks.
- */
+/** Options that select hosts, variables and tasks, shared by all commands that read playbooks. */
 final class PlaybookOptions {
     @Mixin private InventoryOptions hosts = new InventoryOptions();
 
     @Option(
             names = {"-t", "--tags"},
             paramLabel = "TAG,…",
-            description = "Only tasks with these tags.")
+            description = "Run only tasks with these tags.")
     private List<String> tags = new ArrayList<>();
 
-    @Option(names = "--skip-tags", paramLabel = "TAG,…", description = "No tasks with these tags.")
+    @Option(
+            names = "--skip-tags",
+            paramLabel = "TAG,…",
+            description = "Skip tasks with these tags.")
     private List<String> skipTags = new ArrayList<>();
 
-    /** All tasks, on these hosts. */
+    /** Returns options that select all tasks on the given hosts. */
     static PlaybookOptions of(InventoryOptions hosts) {
         PlaybookOptions options = new PlaybookOptions();
         options.hosts = hosts;
         return options;
     }
 
-    /** The options that a plan was made with. */
-    static PlaybookOptions of(PlanRequest asked) {
+    /** Returns the options that a plan was created with. */
+    static PlaybookOptions of(PlanRequest request) {
         PlaybookOptions options =
-                of(new InventoryOptions(asked.inventories(), asked.extra(), asked.limit()));
-        options.tags = List.copyOf(asked.tags());
-        options.skipTags = List.copyOf(asked.skipTags());
+                of(new InventoryOptions(request.inventories(), request.extra(), request.limit()));
+        options.tags = List.copyOf(request.tags());
+        options.skipTags = List.copyOf(request.skipTags());
         return options;
     }
 
@@ -49,10 +50,10 @@ final class PlaybookOptions {
     }
 
     TagSelection selection() {
-        return new TagSelection(words(tags), words(skipTags));
+        return new TagSelection(splitTags(tags), splitTags(skipTags));
     }
 
-    /** Whether nothing is said that a saved plan says already; variables may be given again. */
+    /** Whether no option other than {@code -e} is set. A saved plan fixes all the others. */
     boolean onlyExtra() {
         return hosts.inventories().isEmpty()
                 && hosts.limit().isEmpty()
@@ -65,24 +66,27 @@ final class PlaybookOptions {
                 playbooks.stream().map(Path::toString).toList(),
                 hosts.inventories(),
                 hosts.limit(),
-                hosts.extra().stream().map(PlaybookOptions::fromAnywhere).toList(),
+                hosts.extra().stream().map(PlaybookOptions::withAbsolutePath).toList(),
                 tags,
                 skipTags,
                 become);
     }
 
-    /** Makes the path in {@code @FILE} absolute: a saved plan may be run from another folder. */
-    private static String fromAnywhere(String extra) {
+    /**
+     * Makes the path in {@code @FILE} absolute, since a saved plan may be run from another
+     * directory.
+     */
+    private static String withAbsolutePath(String extra) {
         return behindAt(extra, file -> Path.of(file).toAbsolutePath().normalize().toString());
     }
 
-    /** The same argument with another name for its file, where it is one: {@code @FILE}. */
-    static String behindAt(String said, UnaryOperator<String> file) {
-        String text = said.strip();
-        return text.startsWith("@") ? "@" + file.apply(text.substring(1).strip()) : said;
+    /** Maps the path of an {@code @FILE} argument, and returns any other argument unchanged. */
+    static String behindAt(String argument, UnaryOperator<String> file) {
+        String text = argument.strip();
+        return text.startsWith("@") ? "@" + file.apply(text.substring(1).strip()) : argument;
     }
 
-    private static Set<String> words(List<String> options) {
+    private static Set<String> splitTags(List<String> options) {
         return options.stream()
                 .flatMap(o -> Arrays.stream(o.split(",")))
                 .map(String::strip)

@@ -27,9 +27,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * The hosts of a command with all that is needed to work on them.
+ * The playbooks, inventory and connections of one command.
  *
- * @param hosts the names of those that are worked on
+ * @param hosts the names of the hosts to operate on
  */
 record PlaybookSession(
         LoadedPlaybooks reading,
@@ -44,42 +44,47 @@ record PlaybookSession(
         hosts = List.copyOf(hosts);
     }
 
-    /** The same with fewer hosts, on the same connections. */
-    PlaybookSession without(Collection<String> some) {
-        List<Playbook> fewer =
+    /** Returns a session without the given hosts that shares this one's connections. */
+    PlaybookSession without(Collection<String> excluded) {
+        List<Playbook> remaining =
                 reading.playbooks().stream()
                         .map(b ->
                                 new Playbook(
                                         b.name(),
-                                        b.plays().stream().map(p -> p.without(some)).toList()))
+                                        b.plays().stream().map(p -> p.without(excluded)).toList()))
                         .toList();
         return new PlaybookSession(
-                new LoadedPlaybooks(reading.request(), reading.kinds(), fewer, reading.problems()),
+                new LoadedPlaybooks(
+                        reading.request(), reading.kinds(), remaining, reading.problems()),
                 inventory,
-                hosts.stream().filter(h -> !some.contains(h)).toList(),
+                hosts.stream().filter(h -> !excluded.contains(h)).toList(),
                 calls,
                 links,
                 secrets,
                 forks);
     }
 
-    /** Whether every play that has any of these hosts goes on without them, and keeps others. */
-    boolean spares(Collection<String> some) {
-        List<Play> theirs =
+    /**
+     * Whether every play that targets any of these hosts ignores unreachable hosts and has other
+     * hosts left.
+     */
+    boolean spares(Collection<String> excluded) {
+        List<Play> affected =
                 reading.playbooks().stream()
                         .flatMap(b -> b.plays().stream())
-                        .filter(p -> !Collections.disjoint(p.hosts(), some))
+                        .filter(p -> !Collections.disjoint(p.hosts(), excluded))
                         .toList();
-        return theirs.stream()
-                        .allMatch(p -> p.ignoreUnreachable() && !p.without(some).hosts().isEmpty())
-                && some.stream()
-                        .allMatch(h -> theirs.stream().anyMatch(p -> p.hosts().contains(h)));
+        return affected.stream()
+                        .allMatch(p ->
+                                p.ignoreUnreachable() && !p.without(excluded).hosts().isEmpty())
+                && excluded.stream()
+                        .allMatch(h -> affected.stream().anyMatch(p -> p.hosts().contains(h)));
     }
 
-    /** A plan, with what is known on each host once it is made. */
+    /** A plan and the values learned on each host while planning. */
     record Planned(Plan plan, LearnedValues world, boolean speaks) {}
 
-    /** Connects to all hosts; those that do not let us work, each with the reason. */
+    /** Connects to all hosts, and returns the failure for each unreachable one. */
     SequencedMap<String, Failure> connect() throws InterruptedException {
         List<Optional<Failure>> failures = new Parallel(forks).each(hosts, this::connect);
         SequencedMap<String, Failure> byHost = new LinkedHashMap<>();
@@ -92,14 +97,16 @@ record PlaybookSession(
 
     private Optional<Failure> connect(String host) throws InterruptedException {
         try {
-            // Refusals of sudo are reported for all hosts at once too, before anything is done.
+            // Connect with each required privilege, so that sudo failures are also reported for all
+            // hosts up
+            // front.
             Set<RunAs> needed = rights(host);
-            for (RunAs rights : needed.isEmpty() ? Set.of(RunAs.LOGIN) : needed) {
-                links.to(host, rights);
+            for (RunAs runAs : needed.isEmpty() ? Set.of(RunAs.LOGIN) : needed) {
+                links.to(host, runAs);
             }
             return Optional.empty();
         } catch (Failure failure) {
-            // Where sudo refuses only some tasks, the plan says so beside them.
+            // If sudo fails only for some tasks, the plan reports it on those tasks.
             return Optional.of(failure).filter(f -> f.kind() == Failure.Kind.UNREACHABLE);
         }
     }
@@ -117,19 +124,19 @@ record PlaybookSession(
     }
 
     /**
-     * @param unreachable the hosts that were left out because they cannot be reached
+     * @param unreachable the hosts that were skipped as unreachable
      */
-    Planned plan(String id, PlanRequest asked, List<String> unreachable)
+    Planned plan(String id, PlanRequest request, List<String> unreachable)
             throws Failure, InterruptedException {
-        Instant made = Instant.now();
+        Instant createdAt = Instant.now();
         Session.Planned planned =
                 engine().plan(reading.playbooks(), new StrategyHostSorter(inventory), unreachable);
         List<PlayPlan> plays = planned.plays();
         return new Planned(
                 new Plan(
                         id,
-                        made,
-                        asked,
+                        createdAt,
+                        request,
                         PlanInputHashes.of(reading, inventory, plays),
                         plays,
                         new IdentityProbe(inventory, calls, links).of(plays, forks),

@@ -24,17 +24,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Lists and copies the playbooks and examples that rappel comes with. */
+/** Lists and copies the shipped playbooks and examples. */
 @Command(
         name = "playbooks",
         mixinStandardHelpOptions = true,
         description = {
-            "Lists the playbooks that rappel comes with, and examples to copy.",
-            "Commands find these playbooks by name: `rappel plan etcd-health -i INVENTORY`. A file of"
-                    + " that name in the current folder comes first."
+            "Lists the shipped playbooks and examples.",
+            "Commands accept these playbooks by name: `rappel plan etcd-health -i INVENTORY`. A file of the same name in the current directory takes precedence."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:listed or copied", " 4:not copied", "64:there is none of that name"})
+        exitCodeList = {
+            " 0:success",
+            " 4:the copy failed or would overwrite a file",
+            "64:unknown name"
+        })
 final class PlaybooksCommand implements Callable<Integer> {
     private static final Pattern IMPORT =
             Pattern.compile("[\\s-]*(?:import_playbook|import_tasks|include_tasks): *(\\S+)");
@@ -44,7 +47,7 @@ final class PlaybooksCommand implements Callable<Integer> {
     @Option(
             names = "--copy",
             paramLabel = "NAME",
-            description = "Copy this one into the current folder, to change it.")
+            description = "Copy a playbook or example into the current directory for editing.")
     private @Nullable String copy;
 
     @Override
@@ -55,7 +58,7 @@ final class PlaybooksCommand implements Callable<Integer> {
             out.println("Playbooks, to run by name: rappel plan NAME -i INVENTORY");
             list(shipped.playbooks(), out);
             out.println();
-            out.println("Examples, to copy and change: rappel playbooks --copy NAME");
+            out.println("Examples, to copy and edit: rappel playbooks --copy NAME");
             list(shipped.examples(), out);
         } else {
             copy(find(shipped, copy), Path.of("")).forEach(c -> out.println("copied " + c));
@@ -84,7 +87,7 @@ final class PlaybooksCommand implements Callable<Integer> {
                 .orElseThrow(() ->
                         Failure.of(
                                         Failure.Kind.USAGE,
-                                        "rappel has no playbook or example \"" + name + "\"")
+                                        "unknown playbook or example \"" + name + "\"")
                                 .help(
                                         DidYouMean.question(
                                                         name,
@@ -95,37 +98,39 @@ final class PlaybooksCommand implements Callable<Integer> {
     }
 
     /**
-     * Copies a file with the files that it imports, or a folder with all that is in it.
+     * Copies a file and the files it imports, or a directory and its contents.
      *
-     * @return the copies, the one that was asked for first
+     * @return the paths of the copies, starting with the requested file
      */
-    private static List<Path> copy(ShippedFiles.Item item, Path folder) throws Failure {
+    private static List<Path> copy(ShippedFiles.Item item, Path directory) throws Failure {
         Path from = Optional.ofNullable(item.path().getParent()).orElseThrow();
         try {
             SequencedMap<Path, byte[]> copies = new LinkedHashMap<>();
             for (Path part : parts(item.path())) {
                 copies.put(
-                        folder.resolve(from.relativize(part).toString()), Files.readAllBytes(part));
+                        directory.resolve(from.relativize(part).toString()),
+                        Files.readAllBytes(part));
             }
             for (Map.Entry<Path, byte[]> copy : copies.entrySet()) {
                 Path to = copy.getKey();
                 if (Files.exists(to) && !Arrays.equals(Files.readAllBytes(to), copy.getValue())) {
                     throw Failure.of(
                                     Failure.Kind.REFUSED,
-                                    to + " exists already, and differs; nothing was copied")
-                            .help("move it away, or copy from another folder");
+                                    to
+                                            + " already exists with different content; nothing was copied")
+                            .help("move the file, or run the command in another directory");
                 }
             }
             for (Map.Entry<Path, byte[]> copy : copies.entrySet()) {
                 Files.createDirectories(copy.getKey().toAbsolutePath().getParent());
-                // Without the rights of the original, which may be for reading alone.
+                // Do not copy the permissions: the original may be read-only.
                 Files.write(copy.getKey(), copy.getValue());
             }
             return List.copyOf(copies.keySet());
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot copy " + item.name())
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("go to a folder that you may write to")
+                    .help("run the command in a writable directory")
                     .cause(e);
         }
     }

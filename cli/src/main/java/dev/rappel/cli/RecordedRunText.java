@@ -13,30 +13,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Text about the state of a run, for somebody who has not seen it.
+ * Formats the state of a recorded run.
  *
- * @param zone whose time is shown
+ * @param zone the time zone for timestamps
  */
 record RecordedRunText(OutputSanitizer style, ZoneId zone) {
-    /** Makes text for standard output. */
+    /** Creates a formatter for standard output in the system time zone. */
     static RecordedRunText here(KnownSecrets secrets) {
         return new RecordedRunText(OutputCapabilities.out(secrets), ZoneId.systemDefault());
     }
 
-    List<String> lines(RunHistory.Kept kept) {
-        RecordedRun run = kept.run();
+    List<String> lines(RunHistory.Kept entry) {
+        RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
         lines.add(
                 style.paint(Ink.BOLD, "run")
                         + "  "
-                        + style.line(run.name() + "   journal " + kept.journal()));
+                        + style.line(run.name() + "   journal " + entry.journal()));
         lines.add("  " + style.line(run.plan().asked().line()));
         lines.add(
                 "  "
                         + style.line(
-                                "since "
+                                "started "
                                         + RecordedRun.time(run.began(), zone)
-                                        + ", by "
+                                        + " by "
                                         + run.start().by()));
         if (run.state() instanceof RecordedRun.State.AtWork) {
             lines.add("");
@@ -45,14 +45,14 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
             lines.add(
                     style.paint(Ink.BOLD, "Running.")
-                            + (" So far " + OutputSanitizer.time(run.took()) + "."));
+                            + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
         } else {
             lines.addAll(new RunSummaryText(style, Set.of()).lines(run.summary(zone)));
         }
         return lines;
     }
 
-    /** The same in a line. */
+    /** Formats the state of a run as one line. */
     String line(RecordedRun run) {
         String state =
                 switch (run.state()) {

@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
         name = "report",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes the report of the newest run, or of another one, as one HTML file:",
+            "Writes a single-file HTML report of the latest run, or of the named one:",
             "what changed, when, how long each host was interrupted and what clients saw.",
-            "It comes from the run's journal on this machine; no host is asked."
+            "The report is built from the local journal; no host is contacted."
         })
 final class ReportCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -31,24 +31,24 @@ final class ReportCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "RUN",
             arity = "0..1",
-            description = "The name of a run, or the three letters at its end.")
+            description = "A run name, or its last three characters.")
     private @Nullable String name;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Where to write it (default: report-RUN.html in this folder).")
+            description = "Output file (default: report-RUN.html in the current directory).")
     private @Nullable Path out;
 
     @Override
     public Integer call() throws Failure {
         RunHistory runs = RunHistory.ofThisUser();
-        RunHistory.Kept kept = name == null ? newest(runs) : runs.named(name);
-        Path file = out == null ? Path.of("report-" + kept.run().name() + ".html") : out;
+        RunHistory.Kept entry = name == null ? newest(runs) : runs.named(name);
+        Path file = out == null ? Path.of("report-" + entry.run().name() + ".html") : out;
         try {
-            String page = HtmlReport.of(kept.run(), ZoneId.systemDefault());
+            String page = HtmlReport.of(entry.run(), ZoneId.systemDefault());
             if (!Files.exists(file)) {
-                // Like the journal: changed lines of configuration files are in it.
+                // Owner-only, like the journal: the report contains diffs of configuration files.
                 Files.createFile(
                         file,
                         PosixFilePermissions.asFileAttribute(
@@ -58,19 +58,19 @@ final class ReportCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot write the report to " + file)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("name another place: --out FILE")
+                    .help("choose another path with --out FILE")
                     .cause(e);
         }
-        spec.commandLine().getOut().println("report of " + kept.run().name() + ": " + file);
+        spec.commandLine().getOut().println("report of " + entry.run().name() + ": " + file);
         return ExitCode.DONE.number();
     }
 
     private static RunHistory.Kept newest(RunHistory runs) throws Failure {
-        List<RunHistory.Kept> few = runs.few();
-        if (few.isEmpty()) {
+        List<RunHistory.Kept> recent = runs.few();
+        if (recent.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "there is no run to report on")
-                    .why("no run has left a journal in " + runs.folder());
+                    .why("no journals found in " + runs.folder());
         }
-        return few.getFirst();
+        return recent.getFirst();
     }
 }

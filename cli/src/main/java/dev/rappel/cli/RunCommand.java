@@ -11,14 +11,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a saved plan, or playbooks once their plan was approved. */
+/** Runs a saved plan, or plans playbooks and runs them after approval. */
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a saved plan, or makes a plan of playbooks, shows it and runs it.",
-            "The hosts are observed again: when a saved plan is out of date,"
-                    + " nothing is touched."
+            "Runs a saved plan, or plans playbooks, shows the plan and runs it.",
+            "The hosts are observed again first; if a saved plan is out of date, nothing is touched."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -26,13 +25,12 @@ import picocli.CommandLine.Spec;
             "  3:failed, and there was nothing to roll back",
             "  4:refused, or not approved; nothing was touched",
             "  5:the plan is stale; nothing was touched",
-            "  6:another run is working on a host, or processes left there by an earlier run"
-                    + " cannot be stopped",
-            "  7:a host cannot be reached, refuses the login, or was lost during the run",
-            "  8:failed and rolled back, as were other hosts of its batch that were half done",
-            "  9:failed, or stopped at once: manual action is needed",
-            " 64:called wrongly",
-            " 65:a file is wrong",
+            "  6:a host is locked by another run, or has processes from an earlier run that cannot be stopped",
+            "  7:a host is unreachable, refused the login or was lost during the run",
+            "  8:failed and rolled back, along with partly changed hosts of the same batch",
+            "  9:failed or aborted; manual action is needed",
+            " 64:usage error",
+            " 65:invalid input file",
             "130, 143:stopped on request, at a safe point"
         })
 final class RunCommand implements Callable<Integer> {
@@ -42,19 +40,18 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "PLAN|PLAYBOOK",
             arity = "1..*",
             converter = PlaybookFinder.class,
-            description =
-                    "A saved plan, or playbooks: files, or names that `rappel playbooks` lists.")
+            description = "A saved plan, playbook files, or names listed by `rappel playbooks`.")
     private List<Path> files = List.of();
 
     @Mixin private PlaybookOptions options = new PlaybookOptions();
 
-    @Mixin private ConnectingCommandOptions work = new ConnectingCommandOptions();
+    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
-    @Mixin private RunOptions how = new RunOptions();
+    @Mixin private RunOptions runOptions = new RunOptions();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        return new PlanAndRun(spec, work, how).telling(this::call);
+        return new PlanAndRun(spec, connectionOptions, runOptions).telling(this::call);
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {

@@ -21,45 +21,42 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A run with its journal, its debug log and its view. */
+/** Executes a run with its journal, debug log and view. */
 final class RunExecution {
-    private final CommandOutput outlets;
+    private final CommandOutput output;
     private final boolean verbose;
-    private final SignalHandling interruption;
+    private final SignalHandling signals;
     private final Duration reconnect;
 
     RunExecution(
-            CommandOutput outlets,
-            boolean verbose,
-            SignalHandling interruption,
-            Duration reconnect) {
-        this.outlets = outlets;
+            CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect) {
+        this.output = output;
         this.verbose = verbose;
-        this.interruption = interruption;
+        this.signals = signals;
         this.reconnect = reconnect;
     }
 
     Event.RunEnded run(PlanCreation.Result.Made made) throws Failure {
-        KnownSecrets secrets = outlets.secrets();
-        Path folder = StateFolder.ofThisUser().newRun(Instant.now(), made.plan().id());
-        // The view is there before the run that it asks.
+        KnownSecrets secrets = output.secrets();
+        Path directory = StateFolder.ofThisUser().newRun(Instant.now(), made.plan().id());
+        // The view needs the runner for background status, but must be created first.
         List<PlanRunner> running = new CopyOnWriteArrayList<>();
         Optional<LiveRunView> live =
-                outlets.json()
+                output.json()
                         ? Optional.empty()
                         : LiveRunView.open(
                                 OutputCapabilities.out(secrets),
                                 verbose,
                                 () -> besides(running),
-                                lines());
-        try (DebugLog _ = DebugLog.open(folder.resolve("debug.log"), secrets);
-                Journal journal = Journal.create(folder.resolve("journal.jsonl"), secrets)) {
-            PlanRunner runner = runner(made, folder, journal, live);
+                                plainListener());
+        try (DebugLog _ = DebugLog.open(directory.resolve("debug.log"), secrets);
+                Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
+            PlanRunner runner = runner(made, directory, journal, live);
             running.add(runner);
-            interruption.leaves(runner::halfDone);
+            signals.leaves(runner::halfDone);
             return runner.run(made.plan(), made.site().reading().playbooks());
         } finally {
-            interruption.leaves(List::of);
+            signals.leaves(List::of);
             live.ifPresent(LiveRunView::close);
         }
     }
@@ -70,53 +67,53 @@ final class RunExecution {
 
     private PlanRunner runner(
             PlanCreation.Result.Made made,
-            Path folder,
+            Path directory,
             Journal journal,
             Optional<LiveRunView> live) {
-        PlaybookSession site = made.site();
-        String name = folder.getFileName().toString();
-        Prompter ask =
-                outlets.json()
+        PlaybookSession session = made.site();
+        String name = directory.getFileName().toString();
+        Prompter prompter =
+                output.json()
                         ? Prompter.NOBODY
                         : TerminalQuestions.terminal()
                                 .<Prompter>map(console ->
-                                        new TerminalPrompter(console, outlets.out(), live))
+                                        new TerminalPrompter(console, output.out(), live))
                                 .orElse(Prompter.NOBODY);
-        return site.engine()
+        return session.engine()
                 .runner(
                         journal,
-                        live.<EventListener>map(l -> l).orElseGet(this::lines),
+                        live.<EventListener>map(l -> l).orElseGet(this::plainListener),
                         new RunSettings(
                                 name,
-                                holder(name),
-                                site.forks(),
+                                lockHolder(name),
+                                session.forks(),
                                 TimeSource.SYSTEM,
-                                ask,
-                                outlets.secrets(),
+                                prompter,
+                                output.secrets(),
                                 reconnect));
     }
 
-    private EventListener lines() {
-        if (outlets.json()) {
-            EventJson json = new EventJson(outlets.secrets());
-            return event -> outlets.line(json.write(event));
+    private EventListener plainListener() {
+        if (output.json()) {
+            EventJson json = new EventJson(output.secrets());
+            return event -> output.line(json.write(event));
         }
-        return new PlainRunView(OutputCapabilities.out(outlets.secrets()), verbose, outlets.out());
+        return new PlainRunView(OutputCapabilities.out(output.secrets()), verbose, output.out());
     }
 
-    private static String machine() {
+    private static String localHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException unnamed) {
+        } catch (UnknownHostException e) {
             return "this machine";
         }
     }
 
-    /** Describes this run to those who find a host locked. */
-    private static String holder(String run) {
+    /** Describes this run as a lock holder, for other runs that find a host locked. */
+    private static String lockHolder(String run) {
         return System.getProperty("user.name")
                 + " on "
-                + machine()
+                + localHostName()
                 + ", run "
                 + run
                 + ", process "

@@ -13,69 +13,71 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The runs of this user that have left a journal.
+ * The current user's runs that have a journal.
  *
- * @param folder where each has a folder of its own, with a name that sorts by time
+ * @param folder contains one directory per run, named so that they sort by time
  */
 record RunHistory(Path folder) {
-    private static final int FEW = 5;
+    private static final int MAX_RECENT = 5;
 
-    /** A run, and where its journal is. */
+    /** A run and the path of its journal. */
     record Kept(Path journal, RecordedRun run) {}
 
     static RunHistory ofThisUser() {
         return new RunHistory(StateFolder.ofThisUser().runs());
     }
 
-    /** The newest ones that can be read, at most a few. */
+    /** Returns the most recent runs whose journals are readable. */
     List<Kept> few() throws Failure {
-        List<Kept> few = new ArrayList<>();
+        List<Kept> recent = new ArrayList<>();
         for (Path run : newestFirst()) {
-            if (few.size() == FEW) {
+            if (recent.size() == MAX_RECENT) {
                 break;
             }
             try {
-                kept(run).ifPresent(few::add);
+                readEntry(run).ifPresent(recent::add);
             } catch (Failure unreadable) {
-                // A broken journal is reported when its run is asked for by name.
+                // A corrupt journal is reported only when its run is requested by name.
             }
         }
-        return few;
+        return recent;
     }
 
     /**
-     * The newest one that was to change anything, if it did not come to the end of its plan. What
-     * only looked at hosts since then does not matter.
+     * Returns the latest run with changes, if it did not finish. Later read-only runs are ignored.
      */
     Optional<Kept> unfinished() throws Failure {
         for (Path folder : newestFirst()) {
-            Optional<Kept> found = kept(folder);
+            Optional<Kept> found = readEntry(folder);
             if (found.isPresent() && found.get().run().plan().changes()) {
-                return found.filter(kept -> !kept.run().isDone());
+                return found.filter(entry -> !entry.run().isDone());
             }
         }
         return Optional.empty();
     }
 
     /**
-     * @param name its name, or the end of it, such as the three letters of its plan
+     * @param name the run name or a suffix of it, such as the three-character plan ID
      */
     Kept named(String name) throws Failure {
         List<Path> all = newestFirst();
         for (Path run : all) {
-            Optional<Kept> found = name(run).endsWith(name) ? kept(run) : Optional.empty();
+            Optional<Kept> found = name(run).endsWith(name) ? readEntry(run) : Optional.empty();
             if (found.isPresent()) {
                 return found.get();
             }
         }
         String newest =
-                all.stream().limit(FEW).map(RunHistory::name).collect(Collectors.joining(", "));
+                all.stream()
+                        .limit(MAX_RECENT)
+                        .map(RunHistory::name)
+                        .collect(Collectors.joining(", "));
         throw Failure.of(Failure.Kind.REFUSED, "there is no run " + name)
-                .why("none of that name has left a journal in " + folder)
-                .help(newest.isEmpty() ? "" : "the newest ones: " + newest);
+                .why("no journal with that name in " + folder)
+                .help(newest.isEmpty() ? "" : "recent runs: " + newest);
     }
 
-    private static Optional<Kept> kept(Path run) throws Failure {
+    private static Optional<Kept> readEntry(Path run) throws Failure {
         Path journal = run.resolve("journal.jsonl");
         return Files.exists(journal)
                 ? RecordedRun.read(journal).map(read -> new Kept(journal, read))

@@ -6,21 +6,18 @@ import dev.rappel.engine.value.DurationText;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/**
- * Options for how a run is approved and how long it waits, the same for every command that runs.
- */
+/** Approval and reconnect options, shared by {@code run} and {@code resume}. */
 final class RunOptions {
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask; needed where there is no terminal.")
+            description = "Do not ask for approval. Required without a terminal.")
     private boolean yes;
 
     @Option(
             names = "--reconnect",
             paramLabel = "TIME",
             description =
-                    "How long a host that is lost half-way is tried again, such as 30s (default:"
-                            + " 5m).")
+                    "How long to keep reconnecting to a host that is lost during the run, such as 30s (default: 5m).")
     private String reconnect = DurationText.print(RunSettings.RECONNECT);
 
     boolean yes() {
@@ -30,8 +27,8 @@ final class RunOptions {
     Duration reconnect() throws Failure {
         return DurationText.parse(reconnect)
                 .orElseThrow(() ->
-                        Failure.of(Failure.Kind.USAGE, "--reconnect takes a time")
-                                .why("\"" + reconnect + "\" is none")
-                                .help("write it with its unit, such as 30s or 10m"));
+                        Failure.of(Failure.Kind.USAGE, "--reconnect takes a duration")
+                                .why("\"" + reconnect + "\" is not a duration")
+                                .help("include a unit, as in 30s or 10m"));
     }
 }

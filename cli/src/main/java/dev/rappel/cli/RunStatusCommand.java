@@ -16,13 +16,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Tells how a run stands, also where its terminal is gone. */
+/** Shows the state of a run, even if its terminal has been closed. */
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows the state of the newest run, or of the named one, and lists earlier runs.",
-            "It comes from the run's journal on this machine; no host is asked."
+            "Shows the state of the latest run, or of the named one, and lists earlier runs.",
+            "The state is read from the local journal; no host is contacted."
         })
 final class RunStatusCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -30,10 +30,10 @@ final class RunStatusCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "RUN",
             arity = "0..1",
-            description = "The name of a run, or the three letters at its end.")
+            description = "A run name, or its last three characters.")
     private @Nullable String name;
 
-    @Option(names = "--json", description = "Prints a JSON object for each run, the newest first.")
+    @Option(names = "--json", description = "Print one JSON object per run, newest first.")
     private boolean json;
 
     @Override
@@ -53,13 +53,13 @@ final class RunStatusCommand implements Callable<Integer> {
     private int printJson(CommandOutput output) throws Failure {
         RunHistory runs = RunHistory.ofThisUser();
         EventJson events = new EventJson(output.secrets());
-        for (RunHistory.Kept kept : name == null ? runs.few() : List.of(runs.named(name))) {
-            RecordedRun run = kept.run();
+        for (RunHistory.Kept entry : name == null ? runs.few() : List.of(runs.named(name))) {
+            RecordedRun run = entry.run();
             ObjectNode line = events.write(run.summary(ZoneId.systemDefault()));
             line.put("event", "status")
                     .put("well", run.isDone())
                     .put("state", state(run))
-                    .put("journal", kept.journal().toString());
+                    .put("journal", entry.journal().toString());
             output.line(line);
         }
         return ExitCode.DONE.number();
@@ -76,22 +76,22 @@ final class RunStatusCommand implements Callable<Integer> {
     private int printText() throws Failure {
         RunHistory runs = RunHistory.ofThisUser();
         PrintWriter out = spec.commandLine().getOut();
-        // A journal has no secrets in it.
+        // Journals contain no secrets.
         RecordedRunText text = RecordedRunText.here(new KnownSecrets());
         if (name != null) {
             text.lines(runs.named(name)).forEach(out::println);
             return ExitCode.DONE.number();
         }
-        List<RunHistory.Kept> few = runs.few();
-        if (few.isEmpty()) {
-            out.println("No run has left a journal in " + runs.folder() + ".");
+        List<RunHistory.Kept> recent = runs.few();
+        if (recent.isEmpty()) {
+            out.println("No runs found in " + runs.folder() + ".");
             return ExitCode.DONE.number();
         }
-        text.lines(few.getFirst()).forEach(out::println);
-        if (few.size() > 1) {
+        text.lines(recent.getFirst()).forEach(out::println);
+        if (recent.size() > 1) {
             out.println();
-            out.println("before it:");
-            few.stream().skip(1).forEach(kept -> out.println("  " + text.line(kept.run())));
+            out.println("earlier runs:");
+            recent.stream().skip(1).forEach(entry -> out.println("  " + text.line(entry.run())));
         }
         return ExitCode.DONE.number();
     }

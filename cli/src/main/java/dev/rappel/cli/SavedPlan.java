@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A plan that was saved, and is to be run. */
+/** A plan loaded from a file in order to run it. */
 record SavedPlan(Path file, Plan plan) {
-    private static final int MOST_LINES = 20;
+    private static final int MAX_LINES = 20;
 
-    /** The plan among what is to be run; empty when these are playbooks. */
+    /** Returns the saved plan among the arguments, or empty if they are all playbooks. */
     static Optional<SavedPlan> among(List<Path> files) throws Failure {
         for (Path file : files) {
             Optional<Plan> plan = PlanFile.read(file);
@@ -38,18 +38,19 @@ record SavedPlan(Path file, Plan plan) {
     }
 
     /**
-     * The files to read again.
+     * Returns the options for reading the plan's input files again.
      *
-     * @param given what was said on the command line besides the plan
+     * @param given the options on the current command line
      */
     PlaybookOptions options(PlaybookOptions given) throws Failure {
         if (!given.onlyExtra()) {
             throw Failure.of(
-                            Failure.Kind.USAGE, "hosts and tasks cannot be chosen for a saved plan")
-                    .why("-i, -l, -t and --skip-tags count when the plan is made")
+                            Failure.Kind.USAGE,
+                            "hosts and tasks cannot be selected for a saved plan")
+                    .why("-i, -l, -t and --skip-tags apply when the plan is created")
                     .help("rappel run " + file + ", or plan again");
         }
-        lasts();
+        rejectPipes();
         List<String> extra = new ArrayList<>();
         for (String saved : plan.asked().extra()) {
             if (!saved.contains(SecretMasker.MASK)) {
@@ -57,62 +58,71 @@ record SavedPlan(Path file, Plan plan) {
             } else if (given.hosts().extra().isEmpty()) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
-                                "the plan was made with a secret that is not saved with it")
+                                "the plan was created with a secret, which is not saved in the plan")
                         .why("-e " + saved)
-                        .help("give it again with -e");
+                        .help("pass it again with -e");
             }
         }
         extra.addAll(given.hosts().extra());
-        PlanRequest asked = plan.asked();
+        PlanRequest request = plan.asked();
         return PlaybookOptions.of(
                 new PlanRequest(
-                        asked.playbooks().stream().map(this::there).toList(),
-                        asked.inventories().stream().map(this::there).toList(),
-                        asked.limit().map(this::behindAt),
+                        request.playbooks().stream().map(this::resolvePath).toList(),
+                        request.inventories().stream().map(this::resolvePath).toList(),
+                        request.limit().map(this::behindAt),
                         extra,
-                        asked.tags(),
-                        asked.skipTags(),
-                        asked.become()));
+                        request.tags(),
+                        request.skipTags(),
+                        request.become()));
     }
 
-    /** By now something else may be open under the name of a shell's pipe. */
-    private void lasts() throws Failure {
+    /**
+     * Rejects a plan that was read from process substitution: its {@code /dev/fd} path may now
+     * refer to something else.
+     */
+    private void rejectPipes() throws Failure {
         Optional<String> pipe =
                 Stream.concat(plan.asked().inventories().stream(), plan.asked().extra().stream())
-                        .filter(named -> named.matches("@?/dev/fd/[0-9]+"))
+                        .filter(input -> input.matches("@?/dev/fd/[0-9]+"))
                         .findFirst();
         if (pipe.isPresent()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the plan was made with the output of a command, which is gone")
-                    .why(pipe.get() + " existed for that one command only")
+                            "the plan was created from a command's output, which is no longer available")
+                    .why(pipe.get() + " existed only while that command ran")
                     .help("write the output to a file, and plan again with that file");
         }
     }
 
     List<Path> playbooks() {
-        return plan.asked().playbooks().stream().map(this::there).map(Path::of).toList();
+        return plan.asked().playbooks().stream().map(this::resolvePath).map(Path::of).toList();
     }
 
-    private String behindAt(String said) {
-        return PlaybookOptions.behindAt(said, this::there);
+    private String behindAt(String argument) {
+        return PlaybookOptions.behindAt(argument, this::resolvePath);
     }
 
-    /** A file as it was named, or where it was then: a plan may be run from another folder. */
-    private String there(String named) {
-        if (Files.exists(Path.of(named))) {
-            return named;
+    /**
+     * Returns the path as given if it exists, otherwise the absolute path recorded in the plan. A
+     * plan may be run from another directory.
+     */
+    private String resolvePath(String input) {
+        if (Files.exists(Path.of(input))) {
+            return input;
         }
         return plan.files().stream()
                 .map(Plan.FileHash::path)
-                .filter(path -> Path.of(path).endsWith(Path.of(named).normalize()))
+                .filter(path -> Path.of(path).endsWith(Path.of(input).normalize()))
                 .findFirst()
                 .map(path ->
                         Files.exists(Path.of(path)) ? path : shipped(Path.of(path)).orElse(path))
-                .orElse(named);
+                .orElse(input);
     }
 
-    /** This installation's copy of a playbook that was shipped with one that is gone. */
+    /**
+     * Returns this installation's copy of a playbook that was shipped with a since-removed
+     * installation.
+     */
     private static Optional<String> shipped(Path file) {
         Path directory = file.getParent();
         return directory != null && directory.endsWith("playbooks")
@@ -123,17 +133,17 @@ record SavedPlan(Path file, Plan plan) {
     }
 
     /**
-     * @throws Failure of kind STALE when a run would do something else than what was planned
+     * @throws Failure of kind STALE if a run would now differ from the saved plan
      */
     void check(Plan now, KnownSecrets secrets) throws Failure {
         List<String> differences = PlanDifference.of(plan, now, secrets);
         if (!differences.isEmpty()) {
-            List<String> shown = new ArrayList<>(differences.stream().limit(MOST_LINES).toList());
-            if (differences.size() > MOST_LINES) {
-                shown.add("… and " + (differences.size() - MOST_LINES) + " more");
+            List<String> shown = new ArrayList<>(differences.stream().limit(MAX_LINES).toList());
+            if (differences.size() > MAX_LINES) {
+                shown.add("… and " + (differences.size() - MAX_LINES) + " more");
             }
             throw Failure.of(Failure.Kind.STALE, file + " is out of date")
-                    .why("hosts or files have changed since it was made; nothing was touched")
+                    .why("hosts or files have changed since it was created; nothing was touched")
                     .evidence(shown);
         }
     }

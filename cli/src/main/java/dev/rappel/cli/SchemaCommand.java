@@ -13,9 +13,8 @@ import picocli.CommandLine.Spec;
         name = "schema",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints the JSON Schema of playbooks, by which editors complete and check them.",
-            "With the YAML language server, write it to a file and name that in the playbook's first"
-                    + " line: # yaml-language-server: $schema=FILE"
+            "Prints the JSON Schema of playbooks, for completion and validation in editors.",
+            "For the YAML language server, save it to a file and reference it in the playbook's first line: # yaml-language-server: $schema=FILE"
         })
 final class SchemaCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

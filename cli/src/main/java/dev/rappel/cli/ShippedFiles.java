@@ -11,12 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The playbooks, example inventories and examples that rappel comes with.
+ * The playbooks, example inventories and examples shipped with Rappel.
  *
- * @param home the folder that the launcher names; empty where rappel was started without one
+ * @param home the installation directory set by the launcher, or empty if started without the
+ *     launcher
  */
 record ShippedFiles(Optional<Path> home) {
-    private static final String PLAYBOOK = ".yml";
+    private static final String PLAYBOOK_SUFFIX = ".yml";
     private static final Pattern COMMENT = Pattern.compile("^[#;] ?(.*)$");
     private static final Pattern CLAUSE_END = Pattern.compile("[.,:;](\\s|$)");
 
@@ -27,18 +28,21 @@ record ShippedFiles(Optional<Path> home) {
     }
 
     /**
-     * A file or folder.
+     * A shipped file or directory.
      *
-     * @param name the name by which commands find it
+     * @param name the name that commands accept for it
      */
     record Item(String name, Path path) {
-        /** The first clause of the comment that the file begins with; empty without one. */
+        /**
+         * Returns the first clause of the file's leading comment, or an empty string if there is
+         * none.
+         */
         String summary() throws IOException {
             Path file = path;
             if (Files.isDirectory(path)) {
                 try (Stream<Path> files = Files.list(path)) {
                     file =
-                            files.filter(f -> f.toString().endsWith(PLAYBOOK))
+                            files.filter(f -> f.toString().endsWith(PLAYBOOK_SUFFIX))
                                     .max(Path::compareTo)
                                     .orElse(path);
                 }
@@ -56,24 +60,27 @@ record ShippedFiles(Optional<Path> home) {
         }
     }
 
-    /** Playbooks that commands find by their names. */
+    /** Returns the playbooks that commands accept by name. */
     List<Item> playbooks() throws Failure {
-        return in("playbooks").stream()
-                .filter(p -> p.toString().endsWith(PLAYBOOK))
-                .map(p -> new Item(name(p).substring(0, name(p).length() - PLAYBOOK.length()), p))
+        return list("playbooks").stream()
+                .filter(p -> p.toString().endsWith(PLAYBOOK_SUFFIX))
+                .map(p ->
+                        new Item(
+                                name(p).substring(0, name(p).length() - PLAYBOOK_SUFFIX.length()),
+                                p))
                 .toList();
     }
 
-    /** Files and folders that are of use once they were copied and changed. */
+    /** Returns the files and directories that are meant to be copied and edited. */
     List<Item> examples() throws Failure {
-        return Stream.concat(in("inventories").stream(), in("playbooks/examples").stream())
+        return Stream.concat(list("inventories").stream(), list("playbooks/examples").stream())
                 .map(p -> new Item(name(p), p))
                 .toList();
     }
 
-    /** The playbook of that name, with {@code .yml} or without. */
+    /** Finds a playbook by name, with or without {@code .yml}. */
     Optional<Path> playbook(String name) {
-        String file = name.endsWith(PLAYBOOK) ? name : name + PLAYBOOK;
+        String file = name.endsWith(PLAYBOOK_SUFFIX) ? name : name + PLAYBOOK_SUFFIX;
         return home.map(h -> h.resolve("playbooks").resolve(file)).filter(Files::isRegularFile);
     }
 
@@ -81,21 +88,19 @@ record ShippedFiles(Optional<Path> home) {
         return String.valueOf(path.getFileName());
     }
 
-    private List<Path> in(String folder) throws Failure {
-        Path all =
+    private List<Path> list(String subdirectory) throws Failure {
+        Path directory =
                 home.orElseThrow(() ->
-                                Failure.of(
-                                                Failure.Kind.USAGE,
-                                                "this rappel was started without its files")
+                                Failure.of(Failure.Kind.USAGE, "cannot locate the shipped files")
                                         .help(
-                                                "start it with bin/rappel, or ./rappel in a checkout"))
-                        .resolve(folder);
-        try (Stream<Path> files = Files.list(all)) {
+                                                "start rappel with bin/rappel, or with ./rappel in a checkout"))
+                        .resolve(subdirectory);
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot read the folder " + all)
+            throw Failure.of(Failure.Kind.REFUSED, "cannot read the directory " + directory)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("install rappel again")
+                    .help("reinstall rappel")
                     .cause(e);
         }
     }

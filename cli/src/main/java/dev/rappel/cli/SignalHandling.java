@@ -9,40 +9,40 @@ import java.util.function.Supplier;
 import org.jline.utils.Signals;
 
 /**
- * Handles Ctrl-C, a closed terminal and the signals of other programs. The first wish interrupts
- * the command, which comes to its end at a safe point by itself; the second ends the process at
- * once, and says what is left half done. A terminal that goes away interrupts it too, but nobody
- * has wished for anything by that.
+ * Handles SIGINT, SIGTERM and SIGHUP. The first stop request interrupts the command, which then
+ * stops at a safe point. The second exits immediately and lists unfinished changes. SIGHUP (a
+ * closed terminal) also interrupts the command, but does not count as a stop request.
  */
 final class SignalHandling {
     private static final int TERMINATED = 143;
 
     private final Thread command;
     private final IntConsumer halt;
-    private final AtomicInteger wishes = new AtomicInteger();
+    private final AtomicInteger stopRequests = new AtomicInteger();
     private final AtomicBoolean interrupted = new AtomicBoolean();
     private volatile CompletableFuture<Void> listening = CompletableFuture.completedFuture(null);
     private volatile boolean terminated;
-    private volatile Supplier<List<String>> half = List::of;
+    private volatile Supplier<List<String>> unfinished = List::of;
 
     /**
-     * @param halt ends the process at once, with this exit code
+     * @param halt exits the process immediately with the given code
      */
     SignalHandling(Thread command, IntConsumer halt) {
         this.command = command;
         this.halt = halt;
     }
 
-    /** Handles signals from now on, for a command that this thread runs. */
+    /** Installs the signal handlers for a command running on the given thread. */
     static SignalHandling of(Thread command) {
-        SignalHandling made = new SignalHandling(command, Runtime.getRuntime()::halt);
-        // Beside the command, because the first signal takes JLine longer than all arguments take
-        // to be read. What comes before ends the process, which has begun nothing yet.
-        made.listening =
+        SignalHandling signals = new SignalHandling(command, Runtime.getRuntime()::halt);
+        // In the background, because JLine takes longer to register its first handler than argument
+        // parsing
+        // takes. An earlier signal simply kills the process, which has not changed anything yet.
+        signals.listening =
                 CompletableFuture.runAsync(
-                        made::listen,
+                        signals::listen,
                         task -> Thread.ofPlatform().daemon().name("signals").start(task));
-        return made;
+        return signals;
     }
 
     private void listen() {
@@ -51,38 +51,39 @@ final class SignalHandling {
         Object _ = Signals.register("HUP", this::hangUp);
     }
 
-    /** Nobody wishes anything. */
+    /** Returns an instance that installs no handlers. */
     static SignalHandling none() {
         return new SignalHandling(Thread.currentThread(), Runtime.getRuntime()::halt);
     }
 
     /**
-     * Returns once signals are heard: nothing is begun before.
+     * Sets the source of unfinished changes, and waits until the handlers are installed so that no
+     * change starts before then.
      *
-     * @param half a line for each thing that is begun and neither finished nor rolled back, asked
-     *     when it is needed
+     * @param unfinished supplies one line per change that was started but neither finished nor
+     *     rolled back
      */
-    void leaves(Supplier<List<String>> half) {
+    void leaves(Supplier<List<String>> unfinished) {
         listening.join();
-        this.half = half;
+        this.unfinished = unfinished;
     }
 
-    /** The exit code of a command that came to its end by itself. */
+    /** Returns the command's exit code, with 143 instead of 130 if it was stopped by SIGTERM. */
     int code(int code) {
         return terminated && code == ExitCode.INTERRUPTED.number() ? TERMINATED : code;
     }
 
     void terminate() {
-        terminated = terminated || wishes.get() == 0;
+        terminated = terminated || stopRequests.get() == 0;
         wish();
     }
 
-    /** Nobody looks on any more; that is no reason to leave something half done. */
+    /** Stops at a safe point. A closed terminal never causes an immediate exit. */
     void hangUp() {
         interrupt();
     }
 
-    /** Once: a second time could hit what the command does to end well. */
+    /** Interrupts only once: a second interrupt could abort the command's cleanup. */
     private void interrupt() {
         if (interrupted.compareAndSet(false, true)) {
             command.interrupt();
@@ -90,33 +91,32 @@ final class SignalHandling {
     }
 
     void wish() {
-        if (wishes.incrementAndGet() == 1) {
+        if (stopRequests.incrementAndGet() == 1) {
             interrupt();
             return;
         }
         int code = ExitCode.INTERRUPTED.number();
         try {
-            code = atOnce();
+            code = reportAbort();
         } finally {
             halt.accept(code);
         }
     }
 
-    private int atOnce() {
-        List<String> left = half.get();
-        StringBuilder text = new StringBuilder("\nrappel: stopped at once\n");
-        if (!left.isEmpty()) {
-            text.append("  why:  started, neither finished nor rolled back:\n");
-            left.forEach(line -> text.append("        ").append(line).append('\n'));
+    private int reportAbort() {
+        List<String> changes = unfinished.get();
+        StringBuilder text = new StringBuilder("\nrappel: aborted\n");
+        if (!changes.isEmpty()) {
+            text.append("  why:  started but neither finished nor rolled back:\n");
+            changes.forEach(line -> text.append("        ").append(line).append('\n'));
             text.append(
-                            "  help: commands may still be running there; check these hosts,"
-                                    + " then run it again:")
-                    .append(" it looks before it acts\n");
+                            "  help: commands may still be running on these hosts; check them, then run again:")
+                    .append(" rappel observes each host before changing it\n");
         }
         TimedWrite.attempt(() -> {
             System.err.print(text);
             System.err.flush();
         });
-        return (left.isEmpty() ? ExitCode.INTERRUPTED : ExitCode.NEEDS_A_PERSON).number();
+        return (changes.isEmpty() ? ExitCode.INTERRUPTED : ExitCode.NEEDS_A_PERSON).number();
     }
 }

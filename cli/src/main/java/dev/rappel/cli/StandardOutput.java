@@ -10,12 +10,12 @@ import java.nio.charset.Charset;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Standard output, which remembers when something could not be written to it. */
+/** Standard output that remembers a write error. */
 final class StandardOutput extends OutputStream {
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
-    private @Nullable IOException broken;
+    private @Nullable IOException writeError;
 
-    /** A writer in the encoding that the terminal or the reading program expects. */
+    /** Returns a writer in the encoding of standard output. */
     PrintWriter writer() {
         Charset charset = Charset.forName(System.getProperty("stdout.encoding", "UTF-8"));
         return new PrintWriter(new OutputStreamWriter(this, charset), true);
@@ -28,23 +28,20 @@ final class StandardOutput extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int from, int count) throws IOException {
-        if (broken != null) {
-            throw broken;
+        if (writeError != null) {
+            throw writeError;
         }
         try {
             out.write(bytes, from, count);
         } catch (IOException e) {
-            broken = e;
+            writeError = e;
             throw e;
         }
     }
 
-    /**
-     * The reason why not all could be written; empty when it was, and when the reader had read
-     * enough.
-     */
+    /** Returns the message of the write error, if any. A broken pipe is not an error. */
     synchronized Optional<String> trouble() {
-        return Optional.ofNullable(broken)
+        return Optional.ofNullable(writeError)
                 .map(e -> String.valueOf(e.getMessage()))
                 .filter(why -> !why.contains("Broken pipe"));
     }

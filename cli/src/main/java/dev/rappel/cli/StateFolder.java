@@ -12,22 +12,25 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The folder for what must outlive a run; readable by its owner alone. */
+/**
+ * The directory for state that outlives a run. Run directories are readable only by their owner.
+ */
 record StateFolder(Path folder) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** {@code $RAPPEL_STATE}, else where the desktop standard wants it. */
+    /** Uses {@code $RAPPEL_STATE} if set, otherwise the XDG state directory. */
     static StateFolder of(Map<String, String> environment, String home) {
-        Optional<String> own =
+        Optional<String> configured =
                 Optional.ofNullable(environment.get("RAPPEL_STATE")).filter(s -> !s.isBlank());
-        Optional<Path> standard =
+        Optional<Path> xdg =
                 Optional.ofNullable(environment.get("XDG_STATE_HOME"))
                         .filter(s -> s.startsWith("/"))
                         .map(s -> Path.of(s).resolve("rappel"));
         return new StateFolder(
-                own.map(Path::of)
-                        .or(() -> standard)
+                configured
+                        .map(Path::of)
+                        .or(() -> xdg)
                         .orElse(Path.of(home, ".local", "state", "rappel")));
     }
 
@@ -39,20 +42,23 @@ record StateFolder(Path folder) {
         return folder.resolve("runs");
     }
 
-    /** Makes a folder for a run, with a name that sorts by time: {@code 20261121-100211-7K3}. */
+    /**
+     * Creates the directory for a run, with a name that sorts by time, such as {@code
+     * 20261121-100211-7K3}.
+     */
     Path newRun(Instant now, String plan) throws Failure {
-        Path made = runs().resolve(NAME.format(now) + "-" + plan);
+        Path runDirectory = runs().resolve(NAME.format(now) + "-" + plan);
         try {
             Files.createDirectories(runs());
             Files.createDirectory(
-                    made,
+                    runDirectory,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rwx------")));
-            return made;
+            return runDirectory;
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot make " + made)
+            throw Failure.of(Failure.Kind.REFUSED, "cannot create " + runDirectory)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("name another folder with RAPPEL_STATE=FOLDER")
+                    .help("choose another directory with RAPPEL_STATE=DIR")
                     .cause(e);
         }
     }

@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Asks in the middle of a run; the live lines make room for the question. */
+/** Prompts the user during a run, pausing the live view meanwhile. */
 final class TerminalPrompter implements Prompter {
     private final AnswerReader lines;
     private final PrintWriter out;
     private final Optional<LiveRunView> live;
 
-    /** Held by the question that is shown; others wait until it is answered. */
-    private final ReentrantLock turn = new ReentrantLock(true);
+    /** Held while a prompt is shown; other prompts wait until it is answered. */
+    private final ReentrantLock promptLock = new ReentrantLock(true);
 
     /**
-     * @param out where the terminal is; not the console's own writer, which is locked as long as a
-     *     line is read, also one that nobody waits for any more
+     * @param out the terminal's output. The console's own writer cannot be used: it stays locked
+     *     during a read, even an abandoned one.
      */
     TerminalPrompter(Console console, PrintWriter out, Optional<LiveRunView> live) {
         this.lines = new AnswerReader(console::readLine);
@@ -35,7 +35,7 @@ final class TerminalPrompter implements Prompter {
     @Override
     public Optional<String> answer(String question, Optional<Duration> deadline)
             throws InterruptedException {
-        turn.lockInterruptibly();
+        promptLock.lockInterruptibly();
         live.ifPresent(LiveRunView::pause);
         Optional<String> typed = Optional.empty();
         try {
@@ -47,10 +47,10 @@ final class TerminalPrompter implements Prompter {
             return Optional.empty();
         } finally {
             if (typed.isEmpty()) {
-                out.println(); // the cursor still stands behind the question
+                out.println(); // the cursor is still on the prompt line
             }
             live.ifPresent(LiveRunView::resume);
-            turn.unlock();
+            promptLock.unlock();
         }
     }
 }

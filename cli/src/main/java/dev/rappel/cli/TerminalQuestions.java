@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Asks the person at the terminal, where there is one. */
+/** Prompts the user, if a terminal is attached. */
 final class TerminalQuestions {
     private TerminalQuestions() {}
 
@@ -15,20 +15,20 @@ final class TerminalQuestions {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal);
     }
 
-    /** A password; nothing of it is shown while it is typed. */
+    /** Reads a password without echoing it. */
     static String password(String what) throws Failure, InterruptedException {
         Console console =
                 terminal()
                         .orElseThrow(() ->
-                                Failure.of(Failure.Kind.REFUSED, "cannot ask for " + what)
+                                Failure.of(Failure.Kind.REFUSED, "cannot prompt for the " + what)
                                         .why("there is no terminal")
-                                        .help("run it on a terminal"));
+                                        .help("run the command in a terminal"));
         return answer(InterruptibleInput.of(() -> console.readPassword("%s: ", what)))
                 .map(String::new)
-                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no password was given"));
+                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no password was entered"));
     }
 
-    /** Whether the person says yes. */
+    /** Asks a yes/no question; the default is no. */
     static boolean agreed(Console console, String question) throws InterruptedException {
         String answer =
                 answer(InterruptibleInput.of(() -> console.readLine("%s [y/N] ", question)))
@@ -45,17 +45,18 @@ final class TerminalQuestions {
             answer = typed.get();
             return answer;
         } finally {
-            // After Ctrl-C and Ctrl-D the cursor still stands behind the question. Not by the
-            // console's own writer: who reads a line that never ends holds its lock.
+            // After Ctrl-C or Ctrl-D the cursor is still on the prompt line. Avoid the console's
+            // own writer, whose
+            // lock is held by the pending read.
             if (answer.isEmpty()) {
                 System.err.println();
             }
         }
     }
 
-    /** Passphrases of private keys. */
+    /** Returns a source that prompts for private key passphrases. */
     static KeyPassphraseSource passphrases() {
-        return (Path key, boolean again) -> {
+        return (Path key, boolean retry) -> {
             Optional<Console> console = terminal();
             return console.isEmpty()
                     ? Optional.empty()
@@ -63,8 +64,8 @@ final class TerminalQuestions {
                             InterruptibleInput.of(() ->
                                     console.get()
                                             .readPassword(
-                                                    "%spassphrase of %s: ",
-                                                    again ? "that was wrong; " : "", key)));
+                                                    "%spassphrase for %s: ",
+                                                    retry ? "incorrect passphrase; " : "", key)));
         };
     }
 }

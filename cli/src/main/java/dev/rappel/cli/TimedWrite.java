@@ -9,25 +9,23 @@ import java.util.concurrent.TimeUnit;
  * shutdown.
  */
 final class TimedWrite {
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private TimedWrite() {}
 
-    /**
-     * Does it, and gives up waiting for it after a moment; an interrupt changes nothing in that.
-     */
-    static void attempt(Runnable words) {
-        CompletableFuture<Void> said = new CompletableFuture<>();
+    /** Runs the action and waits for it until the timeout, ignoring interrupts. */
+    static void attempt(Runnable action) {
+        CompletableFuture<Void> finished = new CompletableFuture<>();
         Thread.ofPlatform()
                 .daemon()
-                .name("last words")
+                .name("timed write")
                 .start(() -> {
                     try {
-                        words.run();
+                        action.run();
                     } finally {
-                        said.complete(null);
+                        finished.complete(null);
                     }
                 });
-        said.completeOnTimeout(null, LONG_ENOUGH.toMillis(), TimeUnit.MILLISECONDS).join();
+        finished.completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The {@code rappel} command: arguments in, views out, exit codes. What it shows comes from the
- * other modules; it holds no logic of theirs.
+ * The {@code rappel} command: argument parsing, output and exit codes. The logic belongs to the
+ * other modules.
  */
 @NullMarked
 package dev.rappel.cli;

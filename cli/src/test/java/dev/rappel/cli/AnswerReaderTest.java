@@ -50,14 +50,14 @@ final class AnswerReaderTest {
     }
 
     @Test
-    void after_a_question_that_nobody_answered_in_time_a_line_answers_the_next() throws Exception {
+    void after_a_timeout_the_next_line_answers_the_next_prompt() throws Exception {
         assertThatThrownBy(() -> lines.next(SOON)).isInstanceOf(TimeoutException.class);
         typesSoon("y");
         assertThat(lines.next(LATER)).contains("y");
     }
 
     @Test
-    void what_is_typed_while_nothing_is_asked_answers_nothing() throws Exception {
+    void input_without_a_prompt_is_discarded() throws Exception {
         assertThatThrownBy(() -> lines.next(SOON)).isInstanceOf(TimeoutException.class);
         types("too late");
         reader.join(); // until then it may still be on its way

@@ -30,8 +30,7 @@ class CarrierThreadWatchdogTest {
     }
 
     @Test
-    void threads_that_wait_for_a_class_do_not_hold_up_the_one_that_they_wait_for()
-            throws Exception {
+    void pinned_carriers_do_not_starve_class_initialisation() throws Exception {
         var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         int before = scheduler.getParallelism();
         List<Thread> waiting = new ArrayList<>();

@@ -60,7 +60,7 @@ final class CompletionCandidatesCommandTest {
     }
 
     @Test
-    void each_argument_has_its_own_words() {
+    void each_argument_has_its_own_candidates() {
         assertThat(offered("lab", "fault", "etcd1", "cut-p")).contains("cut-peers", "cut-ports");
         assertThat(offered("run", "--forks", "")).isEmpty();
     }

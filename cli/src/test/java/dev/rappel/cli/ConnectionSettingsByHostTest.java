@@ -95,7 +95,7 @@ final class ConnectionSettingsByHostTest {
     }
 
     @Test
-    void the_way_through_another_host_may_be_in_that_host_s_variables() throws Exception {
+    void a_jump_host_may_come_from_another_host_s_variables() throws Exception {
         DiagnosticCollector problems = new DiagnosticCollector();
         ConnectionSettingsByHost connections =
                 of(
@@ -116,15 +116,14 @@ final class ConnectionSettingsByHostTest {
     }
 
     @Test
-    void what_does_not_lead_to_a_delegate_is_told_before_any_host_is_spoken_to() throws Exception {
+    void invalid_delegate_settings_are_reported_before_connecting() throws Exception {
         DiagnosticCollector problems = new DiagnosticCollector();
         of("[app]\na\n[other]\nlb ansible_host=\"{{lb_ip}}\"\n", DELEGATED, problems);
         assertThat(problems.sorted()).extracting(d -> d.code().id()).containsExactly("R0227");
     }
 
     @Test
-    void a_host_that_may_be_delegated_to_is_left_out_when_nobody_knows_where_it_is()
-            throws Exception {
+    void a_possible_delegate_with_an_unresolved_address_is_skipped() throws Exception {
         ConnectionSettingsByHost connections =
                 of(
                         "[app]\na\n[other]\nlb ansible_host=\"{{lb_ip}}\"\nlb2\n",

@@ -69,9 +69,9 @@ final class InventoryCommandTest {
     }
 
     @Test
-    void an_unknown_host_is_an_error_with_a_guess() {
+    void an_unknown_host_is_an_error_with_a_suggestion() {
         assertThat(run("inventory", "-i", hosts, "--host", "w11")).isEqualTo(65);
-        assertThat(err.toString()).contains("there is no host `w11`").contains("did you mean `w1`");
+        assertThat(err.toString()).contains("unknown host `w11`").contains("did you mean `w1`");
     }
 
     @Test
@@ -82,24 +82,24 @@ final class InventoryCommandTest {
     }
 
     @Test
-    void a_limit_may_stand_in_a_file() throws IOException {
+    void a_limit_may_come_from_a_file() throws IOException {
         Path limit = Files.writeString(folder.resolve("limit"), "# these\nw2\n");
         assertThat(run("inventory", "-i", hosts, "--list-hosts", "all", "-l", "@" + limit))
                 .isZero();
         assertThat(out.toString()).isEqualTo("w2\n");
         assertThat(run("inventory", "-i", hosts, "--list-hosts", "all", "-l", "@")).isEqualTo(65);
-        assertThat(err.toString()).contains("error[R0236]: `@` does not name a file");
+        assertThat(err.toString()).contains("error[R0236]: `@` is not a valid file name");
     }
 
     @Test
-    void a_folder_for_variables_must_be_there() {
+    void the_playbook_directory_must_exist() {
         String missing = folder.resolve("nowhere").toString();
         assertThat(run("inventory", "-i", hosts, "--list", "--playbook-dir", missing))
                 .isEqualTo(64);
     }
 
     @Test
-    void without_a_locale_other_letters_are_refused_in_words() throws Exception {
+    void without_a_locale_non_ascii_paths_get_a_clear_error() throws Exception {
         for (String[] words :
                 new String[][] {
                     {"inventory", "-i", "h\u00f6,", "--list"},
@@ -119,7 +119,7 @@ final class InventoryCommandTest {
     }
 
     @Test
-    void something_to_show_is_needed() {
+    void an_output_option_is_required() {
         assertThat(run("inventory", "-i", hosts)).isEqualTo(64);
         assertThat(run("inventory", "--list")).isEqualTo(64);
         assertThat(run("inventory", "-i", hosts, "--list", "--vars")).isEqualTo(64);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The launcher's work before there is a Java. */
 final class LauncherTest {
     @Test
-    void a_jdk_is_found_without_a_home_folder_as_services_are_started() throws Exception {
+    void a_jdk_is_found_without_a_home_directory() throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 "/bin/sh",

@@ -60,7 +60,7 @@ final class LiveRunViewTest {
     }
 
     @Test
-    void when_the_terminal_is_gone_the_rest_is_told_in_lines() throws Exception {
+    void falls_back_to_plain_lines_when_the_terminal_is_gone() throws Exception {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         Line line = new Line(screen);
         try (LiveRunView view = view(line)) {

@@ -15,9 +15,9 @@ final class MainTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void no_command_is_a_usage_error_with_a_way_out() {
+    void a_missing_command_is_a_usage_error_with_help() {
         assertThat(run()).isEqualTo(64);
-        assertThat(err.toString()).isEqualTo("rappel: say which command\n  help: rappel --help\n");
+        assertThat(err.toString()).isEqualTo("rappel: missing command\n  help: rappel --help\n");
     }
 
     @Test
@@ -30,7 +30,7 @@ final class MainTest {
     }
 
     @Test
-    void what_ansible_playbook_takes_is_answered_with_what_does_it_here() {
+    void ansible_playbook_options_get_a_hint() {
         assertThat(run("run", "--check", "p.yml")).isEqualTo(64);
         assertThat(err.toString())
                 .isEqualTo(
@@ -39,17 +39,17 @@ final class MainTest {
                           help: `rappel plan` shows what a run would do
                         """);
         assertThat(run("roll.yml", "-i", "hosts.yml")).isEqualTo(64);
-        assertThat(err.toString()).endsWith("say what to do with it: `rappel plan roll.yml`\n");
+        assertThat(err.toString()).endsWith("specify a command: `rappel plan roll.yml`\n");
     }
 
     @Test
-    void what_is_missing_is_said_as_any_other_mistake() {
+    void a_missing_argument_is_reported_like_other_errors() {
         assertThat(run("inventory", "-i", "h1,")).isEqualTo(64);
         assertThat(err.toString()).startsWith("rappel: Missing required argument");
     }
 
     @Test
-    void facts_can_be_asked_of_several_hosts_by_name() {
+    void facts_accepts_several_host_names() {
         assertThat(run("facts", "h1", "h9", "-i", "h1,")).isNotZero();
         assertThat(err.toString()).contains("h9").doesNotContain("Unmatched");
     }
@@ -57,7 +57,7 @@ final class MainTest {
     @Test
     void a_time_without_a_unit_is_refused_before_any_file_is_read() {
         assertThat(run("run", "none.yml", "--reconnect", "30")).isEqualTo(64);
-        assertThat(err.toString()).contains("--reconnect takes a time", "30s");
+        assertThat(err.toString()).contains("--reconnect takes a duration", "30s");
     }
 
     @Test
@@ -84,7 +84,7 @@ final class MainTest {
         }
         assertThat(err.toString())
                 .contains("is an inventory, not a playbook", "`-i " + hosts + "`")
-                .contains("is a file of variables, not a playbook", "`-e @" + values + "`");
+                .contains("is a variable file, not a playbook", "`-e @" + values + "`");
     }
 
     @Test

@@ -44,14 +44,14 @@ final class PlanCommandTest {
     }
 
     @Test
-    void two_says_that_something_changes_or_may() {
+    void exit_code_2_means_changes_or_possible_changes() {
         assertThat(code(true, SAME, act(Act.Kind.CREATE))).isEqualTo(ExitCode.CHANGES_PRESENT);
         assertThat(code(true, SAME, LATER)).isEqualTo(ExitCode.CHANGES_PRESENT);
         assertThat(code(true, SAME, act(Act.Kind.CHECK))).isEqualTo(ExitCode.DONE);
     }
 
     @Test
-    void who_does_not_ask_for_it_gets_0_unless_a_run_would_be_refused() {
+    void without_detailed_exitcode_only_a_blocked_plan_fails() {
         assertThat(code(false, act(Act.Kind.CREATE), LATER)).isEqualTo(ExitCode.DONE);
         assertThat(code(true, BLOCKED, LATER)).isEqualTo(ExitCode.REFUSED);
     }

@@ -27,7 +27,7 @@ final class ReleasedInterfaceTest {
     private final Set<String> offered = new TreeSet<>();
 
     @Test
-    void what_was_released_is_still_there() throws IOException {
+    void the_released_interface_is_preserved() throws IOException {
         commands("rappel", Main.commandLine());
         for (Failure.Kind kind : Failure.Kind.values()) {
             offered.add("exit code of " + kind + ": " + ExitCode.of(kind).number());

@@ -29,7 +29,7 @@ final class SavedPlanTest {
     }
 
     @Test
-    void its_files_are_found_where_they_were() throws Exception {
+    void input_files_are_found_at_their_recorded_paths() throws Exception {
         Path playbook = Files.writeString(folder.resolve("far-away.yml"), "[]");
         assertThat(
                         saved(
@@ -40,7 +40,7 @@ final class SavedPlanTest {
     }
 
     @Test
-    void one_of_a_released_version_is_read_whole() throws Exception {
+    void a_plan_of_a_released_version_is_read_completely() throws Exception {
         Path file = Path.of("src/test/resources/released/plan.json");
         SavedPlan saved = SavedPlan.among(List.of(file)).orElseThrow();
         assertThat(saved.playbooks())
@@ -54,17 +54,17 @@ final class SavedPlanTest {
     }
 
     @Test
-    void a_shell_takes_the_words_that_ask_for_it_again_as_they_were() {
+    void the_plan_command_round_trips_through_a_shell() {
         PlanRequest asked = asked(List.of("a b.yml"), List.of("{name: 'it''s'}", "to=3.6.14"));
         assertThat(asked.words())
                 .isEqualTo("'a b.yml' -e '{name: '\\''it'\\'''\\''s'\\''}' -e to=3.6.14");
     }
 
     @Test
-    void what_a_command_printed_for_it_is_not_looked_for_again() {
+    void a_plan_from_process_substitution_is_rejected() {
         SavedPlan plan = saved(asked(List.of("p.yml"), List.of("@/dev/fd/63")), List.of());
         PlaybookOptions nothing = PlaybookOptions.of(asked(List.of(), List.of()));
         assertThatThrownBy(() -> plan.options(nothing))
-                .hasMessageContaining("@/dev/fd/63 existed for that one command only");
+                .hasMessageContaining("@/dev/fd/63 existed only while");
     }
 }

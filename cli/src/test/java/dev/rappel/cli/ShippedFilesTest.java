@@ -16,7 +16,7 @@ final class ShippedFilesTest {
     @TempDir private Path folder;
 
     @Test
-    void everything_shipped_says_in_a_line_what_it_is() throws Exception {
+    void every_shipped_file_has_a_summary() throws Exception {
         assertThat(shipped.playbooks()).hasSizeGreaterThan(5);
         assertThat(shipped.examples()).hasSizeGreaterThan(2);
         for (ShippedFiles.Item item : shipped.playbooks()) {
@@ -39,7 +39,7 @@ final class ShippedFilesTest {
 
     /** The current folder of the tests is that of their Maven module. */
     @Test
-    void a_file_in_the_current_folder_comes_first() throws Exception {
+    void a_file_in_the_current_directory_takes_precedence() throws Exception {
         Files.createDirectories(folder.resolve("playbooks"));
         Files.writeString(folder.resolve("playbooks/pom.xml.yml"), "[]");
         PlaybookFinder argument = new PlaybookFinder(new ShippedFiles(Optional.of(folder)));

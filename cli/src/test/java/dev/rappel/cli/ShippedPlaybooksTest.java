@@ -49,7 +49,7 @@ final class ShippedPlaybooksTest {
     }
 
     @Test
-    void what_runs_once_is_meant_to() throws IOException {
+    void run_once_is_only_used_deliberately() throws IOException {
         Inventory cluster =
                 InventoryReader.read(
                         new SourceText("hosts.ini", "[etcd]\none\ntwo\nthree\n"),

@@ -13,7 +13,7 @@ final class SignalHandlingTest {
             new SignalHandling(Thread.currentThread(), halted::add);
 
     @Test
-    void the_first_wish_interrupts_and_the_second_ends_at_once() {
+    void the_first_signal_interrupts_and_the_second_aborts() {
         interruption.wish();
         assertThat(Thread.interrupted()).isTrue();
         assertThat(halted).isEmpty();
@@ -22,7 +22,7 @@ final class SignalHandlingTest {
     }
 
     @Test
-    void a_terminal_that_goes_away_interrupts_and_is_no_wish() {
+    void a_hangup_interrupts_but_is_not_a_stop_request() {
         interruption.hangUp();
         assertThat(Thread.interrupted()).isTrue();
         interruption.hangUp();

@@ -13,11 +13,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code rappel lab etcdctl}: etcdctl of the cluster's own version, on a member's host. */
+/**
+ * {@code rappel lab etcdctl}: runs the etcdctl that matches the cluster's version on a member's
+ * host.
+ */
 @Command(
         name = "etcdctl",
         mixinStandardHelpOptions = true,
-        description = "Runs etcdctl on the cluster, with its endpoints and certificates given.",
+        description = "Runs etcdctl against the cluster, with endpoints and certificates preset.",
         footer = {"", "Example: rappel lab etcdctl endpoint status -w table"})
 final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -25,9 +28,9 @@ final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
 
     @Parameters(
             arity = "1..*",
-            paramLabel = "WORD",
-            description = "The words after etcdctl, options and all.")
-    private List<String> words = new ArrayList<>();
+            paramLabel = "ARG",
+            description = "Arguments and options for etcdctl.")
+    private List<String> arguments = new ArrayList<>();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
@@ -35,7 +38,7 @@ final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
                 LabLifecycle.ofThisUser()
                         .open(lab.name())
                         .needCluster()
-                        .etcdctl(words.toArray(String[]::new));
+                        .etcdctl(arguments.toArray(String[]::new));
         PrintWriter out = spec.commandLine().getOut();
         out.print(result.out());
         out.flush();

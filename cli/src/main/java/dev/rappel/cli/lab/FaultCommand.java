@@ -21,16 +21,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "fault",
         mixinStandardHelpOptions = true,
-        description = "Makes something go wrong on a host, or undoes it.",
+        description = "Injects a fault on a host, or undoes it.",
         footer = {
             "",
-            "The host:    pause, kill, reboot, stop-sshd, refuse-ssh",
-            "Its network: cut, cut-peers, cut-clients, cut-ports PORT,… slow-network DELAY, narrow-network BYTES",
-            "Its disk:    fill PATH (with --small-disk at lab up), slow-disk BYTES",
-            "Its etcd:    broken-binary, kill-etcd, freeze-etcd",
+            "Host:    pause, kill, reboot, stop-sshd, refuse-ssh",
+            "Network: cut, cut-peers, cut-clients, cut-ports PORT,… slow-network DELAY, narrow-network BYTES",
+            "Disk:    fill PATH (requires lab up --small-disk), slow-disk BYTES",
+            "etcd:    broken-binary, kill-etcd, freeze-etcd",
             "",
             "Examples: rappel lab fault etcd2 cut-peers",
-            "          rappel lab fault etcd2 --undo        (all that etcd2 has)"
+            "          rappel lab fault etcd2 --undo        (all faults on etcd2)"
         })
 final class FaultCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -38,37 +38,37 @@ final class FaultCommand implements Callable<Integer> {
 
     @Option(
             names = "--undo",
-            description = "Undoes the fault; all of the host's where none is named.")
+            description = "Undo the fault, or all faults on the host if none is named.")
     private boolean undo;
 
     @Parameters(
             index = "0",
             paramLabel = "HOST",
-            description = "A host's name, as rappel lab status shows it.")
+            description = "A host name, as shown by rappel lab status.")
     private String host = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "FAULT",
-            description = "One of the words below.")
-    private @Nullable String word;
+            description = "One of the faults listed below.")
+    private @Nullable String faultName;
 
     @Parameters(
             index = "2",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "What the fault needs to know.")
+            description = "The fault's parameter, if it takes one.")
     private @Nullable String value;
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         Optional<LabFault> fault =
-                word == null
+                faultName == null
                         ? Optional.empty()
-                        : Optional.of(LabFault.of(word, Optional.ofNullable(value)));
+                        : Optional.of(LabFault.of(faultName, Optional.ofNullable(value)));
         if (fault.isEmpty() && !undo) {
-            throw Failure.of(Failure.Kind.USAGE, "say which fault")
+            throw Failure.of(Failure.Kind.USAGE, "missing fault name")
                     .help("use one of: " + String.join(", ", LabFault.WORDS));
         }
         LabFaults faults = new LabFaults(LabLifecycle.ofThisUser().open(lab.name()));

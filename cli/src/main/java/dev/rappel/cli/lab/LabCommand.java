@@ -6,11 +6,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The commands of the lab. */
+/** {@code rappel lab}: the parent of the lab subcommands. */
 @Command(
         name = "lab",
         mixinStandardHelpOptions = true,
-        description = "Real hosts with real etcd on this machine, to rehearse on.",
+        description = "Manages local hosts running real etcd, for rehearsing changes.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             LabUpCommand.class,
@@ -27,6 +27,6 @@ public final class LabCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "say which command of the lab");
+        throw new ParameterException(spec.commandLine(), "missing lab command");
     }
 }

@@ -17,12 +17,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "down",
         mixinStandardHelpOptions = true,
-        description = "Removes all of a lab; images and releases stay in the cache.")
+        description = "Removes a lab. Images and releases stay in the cache.")
 final class LabDownCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private LabNameOption lab = new LabNameOption();
 
-    @Option(names = "--all", description = "All labs that are up.")
+    @Option(names = "--all", description = "Remove all labs.")
     private boolean all;
 
     @Override
@@ -37,9 +37,9 @@ final class LabDownCommand implements Callable<Integer> {
             }
             out.println(
                     removed.hosts() == 0
-                            ? "there was no lab named " + name
-                            : "lab " + name + " is gone (" + removed.hosts() + " hosts)");
-            removed.clients().forEach(client -> out.println(stillThere(client)));
+                            ? "no lab named " + name
+                            : "lab " + name + " removed (" + removed.hosts() + " hosts)");
+            removed.clients().forEach(client -> out.println(leftoverClientWarning(client)));
         }
         if (names.isEmpty()) {
             out.println("no lab is up");
@@ -48,9 +48,9 @@ final class LabDownCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static String stillThere(LabClientProcess client) {
+    private static String leftoverClientWarning(LabClientProcess client) {
         long process = client.process().pid();
-        return "%s (process %d) was connected to it and still runs; the next lab may get these addresses: kill %d"
+        return "%s (process %d) was connected to this lab and is still running; the next lab may reuse its addresses: kill %d"
                 .formatted(client.program(), process, process);
     }
 }

@@ -7,63 +7,60 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The oddities that the hosts of a lab can have, as options. */
+/** Options that give lab hosts an unusual configuration. */
 final class LabHostSetupOptions {
-    @Option(names = "--user", paramLabel = "USER", description = "Who logs in; ops unless named.")
+    @Option(names = "--user", paramLabel = "USER", description = "Login user (default: ops).")
     private String user = "ops";
 
     @Option(
             names = "--sudo-password",
             paramLabel = "PASSWORD",
-            description = "sudo asks for this password; without it sudo asks for none.")
+            description = "Make sudo require this password (default: passwordless sudo).")
     private @Nullable String sudoPassword;
 
     @Option(
             names = "--sudo-lecture",
-            description = "sudo lectures before it asks for the password.")
+            description = "Make sudo print its lecture before the password prompt.")
     private boolean sudoLecture;
 
-    @Option(names = "--root-login", description = "root may log in with the lab's key too.")
+    @Option(names = "--root-login", description = "Also allow root to log in with the lab's key.")
     private boolean rootLogin;
 
     @Option(
             names = "--ssh-port",
             paramLabel = "PORT",
-            description = "Where sshd listens; 22 unless given.")
+            description = "Port that sshd listens on (default: 22).")
     private int sshPort = 22;
 
-    @Option(
-            names = "--jump",
-            description = "A jump host in front, which alone can reach the others.")
+    @Option(names = "--jump", description = "Make the hosts reachable only through a jump host.")
     private boolean jump;
 
     @Option(
             names = "--login-shell",
             paramLabel = "PATH",
-            description = "The user's login shell: /bin/bash (as it is), /bin/sh or /usr/bin/fish.")
+            description = "Login shell: /bin/bash (default), /bin/sh or /usr/bin/fish.")
     private String shell = "/bin/bash";
 
-    @Option(names = "--chatty-bashrc", description = "The shell's start-up file prints text.")
+    @Option(names = "--chatty-bashrc", description = "Make the shell's startup file print text.")
     private boolean chattyBashrc;
 
-    @Option(names = "--german", description = "The hosts speak German (LANG=de_DE.UTF-8).")
+    @Option(names = "--german", description = "Use a German locale (LANG=de_DE.UTF-8).")
     private boolean german;
 
-    @Option(names = "--noexec-tmp", description = "Nothing in /tmp can be executed.")
+    @Option(names = "--noexec-tmp", description = "Mount /tmp with noexec.")
     private boolean noexecTmp;
 
     @Option(
             names = "--hardened",
             description =
-                    "As a hardened RHEL 8: /bin/sh is bash, /tmp is full, and TMOUT ends idle shells.")
+                    "Mimic a hardened RHEL 8: /bin/sh is bash, /tmp is full, and TMOUT closes idle shells.")
     private boolean hardened;
 
     @Option(
             names = "--small-disk",
             paramLabel = "PATH=SIZE",
             description =
-                    "A file system of that size at that path, to be filled: /var/lib/etcd=200MB. In memory: a"
-                            + " reboot empties it.")
+                    "Mount a small file system for disk-full faults, such as /var/lib/etcd=200MB. It is held in memory, so a reboot empties it.")
     private List<String> smallDisks = new ArrayList<>();
 
     HostOptions options() throws Failure {
@@ -78,15 +75,15 @@ final class LabHostSetupOptions {
         options = noexecTmp ? options.withNoexecTmp() : options;
         options = hardened ? options.withHardened() : options;
         for (String disk : smallDisks) {
-            int sign = disk.lastIndexOf('=');
-            if (sign <= 0) {
+            int equalsIndex = disk.lastIndexOf('=');
+            if (equalsIndex <= 0) {
                 throw Failure.of(Failure.Kind.USAGE, "--small-disk " + disk + " has no size")
                         .help("write it as PATH=SIZE: --small-disk /var/lib/etcd=200MB");
             }
             options =
                     options.withSmallDisk(
-                            disk.substring(0, sign),
-                            LabOptionParser.bytes("--small-disk", disk.substring(sign + 1)));
+                            disk.substring(0, equalsIndex),
+                            LabOptionParser.bytes("--small-disk", disk.substring(equalsIndex + 1)));
         }
         return options;
     }

@@ -3,13 +3,13 @@ package dev.rappel.cli.lab;
 import dev.rappel.lab.LabSpec;
 import picocli.CommandLine.Option;
 
-/** {@code --name}, the same for all commands of the lab. */
+/** The {@code --name} option shared by the lab commands. */
 final class LabNameOption {
     @Option(
             names = "--name",
             paramLabel = "LAB",
             defaultValue = LabSpec.DEFAULT_NAME,
-            description = "Which lab; ${DEFAULT-VALUE} unless you name yours.")
+            description = "Name of the lab (default: '${DEFAULT-VALUE}').")
     private String name = LabSpec.DEFAULT_NAME;
 
     String name() {

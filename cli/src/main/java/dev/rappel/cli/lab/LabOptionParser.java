@@ -6,31 +6,31 @@ import dev.rappel.engine.value.DurationText;
 import dev.rappel.lab.cluster.RestartPolicy;
 import java.time.Duration;
 
-/** Words of the lab's command line that stand for values. */
+/** Parses the values of lab options. */
 final class LabOptionParser {
     private LabOptionParser() {}
 
     static long bytes(String option, String text) throws Failure {
         return DataSize.parse(text)
-                .orElseThrow(() -> wrong(option, text, "a size", "200MB or 1GiB"))
+                .orElseThrow(() -> invalid(option, text, "a size", "200MB or 1GiB"))
                 .bytes();
     }
 
     static Duration time(String option, String text) throws Failure {
         return DurationText.parse(text)
-                .orElseThrow(() -> wrong(option, text, "a time", "500ms, 30s or 5m"));
+                .orElseThrow(() -> invalid(option, text, "a duration", "500ms, 30s or 5m"));
     }
 
     static RestartPolicy restart(String text) throws Failure {
         return switch (text) {
             case "always" -> RestartPolicy.ALWAYS;
             case "on-failure" -> RestartPolicy.ON_FAILURE;
-            default -> throw wrong("--restart", text, "known", "always or on-failure");
+            default -> throw invalid("--restart", text, "a restart policy", "always or on-failure");
         };
     }
 
-    private static Failure wrong(String option, String text, String what, String examples) {
+    private static Failure invalid(String option, String text, String what, String examples) {
         return Failure.of(Failure.Kind.USAGE, option + ": '" + text + "' is not " + what)
-                .help("write " + examples);
+                .help("use a value such as " + examples);
     }
 }

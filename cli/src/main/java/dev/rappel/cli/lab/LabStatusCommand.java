@@ -19,17 +19,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code rappel lab status}: every lab that is up, from what Docker, the hosts and the members say
- * now.
+ * {@code rappel lab status}: shows each running lab, as currently reported by Docker, the hosts and
+ * the members.
  */
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Shows hosts, members and faults of the labs that are up.")
+        description = "Shows the hosts, members and faults of running labs.")
 final class LabStatusCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--name", paramLabel = "LAB", description = "That lab only; all unless named.")
+    @Option(
+            names = "--name",
+            paramLabel = "LAB",
+            description = "Show only this lab (default: all).")
     private @Nullable String name;
 
     @Override
@@ -38,13 +41,13 @@ final class LabStatusCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         List<String> names = name == null ? labs.names() : List.of(name);
         if (names.isEmpty()) {
-            out.println("no lab is up; rappel lab up makes one");
+            out.println("no lab is up; create one with rappel lab up");
         }
-        String gap = "";
-        for (String one : names) {
-            out.print(gap);
-            show(labs.open(one), out);
-            gap = System.lineSeparator();
+        String separator = "";
+        for (String labName : names) {
+            out.print(separator);
+            show(labs.open(labName), out);
+            separator = System.lineSeparator();
         }
         out.flush();
         return 0;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Text about a lab. */
+/** Prints descriptions of a lab. */
 final class LabText {
     private LabText() {}
 
@@ -20,7 +20,7 @@ final class LabText {
                 "lab "
                         + lab.name()
                         + ": "
-                        + lab.cluster().map(c -> words(c.spec())).orElse("hosts only"));
+                        + lab.cluster().map(c -> describe(c.spec())).orElse("hosts only"));
         out.println();
         TextTable table = new TextTable("host", "address", "user", "container");
         for (LabHost host : lab.hosts().all()) {
@@ -30,36 +30,40 @@ final class LabText {
         table.print(out);
     }
 
-    /** Prints the next useful commands, to be copied. */
+    /** Prints follow-up commands, ready to copy. */
     static void next(RunningLab lab, PrintWriter out) {
         String name = lab.name().equals(LabSpec.DEFAULT_NAME) ? "" : " --name " + lab.name();
         String host = lab.hosts().targets().getFirst().name();
-        out.println("inventory  " + shown(lab.inventory()));
+        out.println("inventory  " + abbreviateHome(lab.inventory()));
         out.println("log in     rappel lab ssh" + name + " " + host);
-        out.println("           ssh -F " + shown(lab.hosts().folder().sshConfig()) + " " + host);
+        out.println(
+                "           ssh -F "
+                        + abbreviateHome(lab.hosts().folder().sshConfig())
+                        + " "
+                        + host);
         out.println("remove     rappel lab down" + name);
     }
 
-    private static String words(ClusterSpec spec) {
-        List<String> words = new ArrayList<>();
-        words.add("etcd " + spec.version());
-        words.add(spec.members() == 1 ? "1 member" : spec.members() + " members");
+    private static String describe(ClusterSpec spec) {
+        List<String> parts = new ArrayList<>();
+        parts.add("etcd " + spec.version());
+        parts.add(spec.members() == 1 ? "1 member" : spec.members() + " members");
         if (spec.learner()) {
-            words.add("1 learner");
+            parts.add("1 learner");
         }
-        words.add(
+        parts.add(
                 switch (spec.tls()) {
                     case TlsMode.Off() -> "no TLS";
                     case TlsMode.Mutual(KeyFormat form) -> "mutual TLS (" + form.word() + " keys)";
                 });
-        words.add("configured by " + spec.style().word());
+        parts.add("configured by " + spec.style().word());
         if (spec.separateWal()) {
-            words.add("WAL apart");
+            parts.add("separate WAL directory");
         }
-        return String.join(", ", words);
+        return String.join(", ", parts);
     }
 
-    private static String shown(Path path) {
+    private static String abbreviateHome(Path path) {
         Path home = Path.of(System.getProperty("user.home"));
         return path.startsWith(home) ? "~/" + home.relativize(path) : path.toString();
     }

@@ -27,10 +27,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
-        description = "Boots hosts, starts an etcd cluster on them, and writes an inventory of it.",
+        description = "Boots hosts, starts an etcd cluster on them and writes an inventory.",
         footer = {
             "",
-            "The first time it makes a host image and gets etcd, which takes a minute or two; later ups take seconds.",
+            "The first start builds a host image and fetches etcd, which takes a minute or two; later starts take seconds.",
             "Example: rappel lab up --etcd 3.7.1 --members 3 --tls --config env"
         })
 final class LabUpCommand implements Callable<Integer> {
@@ -41,71 +41,68 @@ final class LabUpCommand implements Callable<Integer> {
     @Option(
             names = "--members",
             paramLabel = "N",
-            description = "Voting members: 1, 3 or 5. Without it 3.")
+            description = "Number of voting members: 1, 3 or 5 (default: 3).")
     private int members = 3;
 
     @Option(
             names = "--etcd",
             paramLabel = "VERSION",
-            description = "The release to run; 3.7.1 unless given. See rappel lab releases.")
+            description = "etcd version (default: 3.7.1). See rappel lab releases.")
     private String etcd = "3.7.1";
 
     @Option(
             names = "--to",
             paramLabel = "VERSION",
             description =
-                    "A release to have ready for a change of version; the inventory names its archive as etcd_archive.")
+                    "Also fetch this version for an upgrade or downgrade. The inventory sets etcd_archive to its archive.")
     private @Nullable String next;
 
-    @Option(
-            names = "--tls",
-            description = "Certificates on both sides, between members and for clients.")
+    @Option(names = "--tls", description = "Use mutual TLS for peer and client connections.")
     private boolean tls;
 
     @Option(
             names = "--key-form",
             paramLabel = "FORM",
             description =
-                    "The form of private keys, with --tls: pkcs8 (as it is), pkcs1 (RSA), sec1 (EC).")
+                    "Private key format, with --tls: pkcs8 (default), pkcs1 (RSA) or sec1 (EC).")
     private @Nullable String keyForm;
 
     @Option(
             names = "--config",
             paramLabel = "STYLE",
             description =
-                    "How members are told their options: flags (as it is), debian, env, file, wrapper, dropin;"
-                            + " kubeadm: a kubelet runs them.")
+                    "How members are configured: flags (default), debian, env, file, wrapper, dropin, or kubeadm (run by a kubelet).")
     private String config = ConfigStyle.FLAGS.word();
 
-    @Option(names = "--wal-dir", description = "The write-ahead log in a directory of its own.")
+    @Option(names = "--wal-dir", description = "Put the write-ahead log in a separate directory.")
     private boolean separateWal;
 
-    @Option(names = "--learner", description = "One host more, with a member that does not vote.")
+    @Option(names = "--learner", description = "Add a host with a non-voting member.")
     private boolean learner;
 
     @Option(
             names = "--restart",
             paramLabel = "WHEN",
             description =
-                    "The unit's Restart=: always or on-failure; as usual in its style unless given.")
+                    "The unit's Restart= setting: always or on-failure (default: depends on --config).")
     private @Nullable String restart;
 
     @Option(
             names = "--flag",
             paramLabel = "NAME=VALUE",
-            description = "One more etcd option, without its dashes: --flag snapshot-count=10.")
+            description = "Extra etcd flag, without the dashes: --flag snapshot-count=10.")
     private Map<String, String> flags = new LinkedHashMap<>();
 
-    @Option(names = "--hosts-only", paramLabel = "N", description = "That many hosts and no etcd.")
+    @Option(names = "--hosts-only", paramLabel = "N", description = "Create N hosts without etcd.")
     private @Nullable Integer hostsOnly;
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        LabSpec wanted = wanted();
+        LabSpec labSpec = labSpec();
         long started = System.nanoTime();
         RunningLab up;
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
-            up = LabLifecycle.ofThisUser().up(wanted, view.progress());
+            up = LabLifecycle.ofThisUser().up(labSpec, view.progress());
         }
         double seconds = (System.nanoTime() - started) / 1e9;
         PrintWriter out = spec.commandLine().getOut();
@@ -124,19 +121,18 @@ final class LabUpCommand implements Callable<Integer> {
         return 0;
     }
 
-    private LabSpec wanted() throws Failure {
+    private LabSpec labSpec() throws Failure {
         if (hostsOnly != null) {
             if (hostsOnly < 1 || hostsOnly > 50) {
                 throw Failure.of(
                                 Failure.Kind.USAGE,
-                                "--hosts-only " + hostsOnly + " is not a number of hosts")
+                                "--hosts-only " + hostsOnly + " is out of range")
                         .help("use 1 to 50");
             }
             return LabSpec.of(lab.name(), hosts.options(), hostsOnly);
         }
         if (keyForm != null && !tls) {
-            throw Failure.of(Failure.Kind.USAGE, "--key-form says nothing without --tls")
-                    .help("add --tls");
+            throw Failure.of(Failure.Kind.USAGE, "--key-form requires --tls").help("add --tls");
         }
         ClusterSpec cluster =
                 ClusterSpec.of(members, EtcdVersion.parse(etcd)).style(ConfigStyle.of(config));
@@ -154,7 +150,7 @@ final class LabUpCommand implements Callable<Integer> {
         for (Map.Entry<String, String> flag : flags.entrySet()) {
             cluster = cluster.flag(flag.getKey(), flag.getValue());
         }
-        LabSpec whole = LabSpec.of(lab.name(), hosts.options(), cluster);
-        return next == null ? whole : whole.next(EtcdVersion.parse(next));
+        LabSpec labSpec = LabSpec.of(lab.name(), hosts.options(), cluster);
+        return next == null ? labSpec : labSpec.next(EtcdVersion.parse(next));
     }
 }

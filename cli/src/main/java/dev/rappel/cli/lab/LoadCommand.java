@@ -25,21 +25,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code rappel lab load}: the client that counts. */
+/** {@code rappel lab load}: generates load and verifies every acknowledged write. */
 @Command(
         name = "load",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes and reads through all members, and then looks for every acknowledged write.",
-            "It says what was acknowledged, what failed, and the longest gaps. Exit status 3 when a write is missing."
+            "Writes and reads through all members, then verifies every acknowledged write.",
+            "Reports acknowledged and failed requests and the longest gaps. Exits with 3 if a write was lost."
         },
-        footer = {
-            "",
-            "Ctrl-C ends the load early; what was written by then is read back all the same."
-        })
+        footer = {"", "Ctrl-C stops the load early; the writes made so far are still verified."})
 final class LoadCommand implements Callable<Integer> {
-    private static final int LOST = 3;
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final int EXIT_WRITE_LOST = 3;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private LabNameOption lab = new LabNameOption();
@@ -47,47 +44,46 @@ final class LoadCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            description = "How long: 30s, 5m; 30s unless given.")
-    private String lasting = "30s";
+            description = "Duration of the load, such as 5m (default: 30s).")
+    private String duration = "30s";
 
     @Option(
             names = "--writers",
             paramLabel = "N",
-            description = "Writers, one call at a time each; 4 unless given.")
+            description = "Number of writers, each with one request in flight (default: 4).")
     private int writers = 4;
 
     @Option(
             names = "--readers",
             paramLabel = "N",
-            description = "Readers, likewise; 2 unless given.")
+            description = "Number of readers, each with one request in flight (default: 2).")
     private int readers = 2;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description =
-                    "Writes per second at most, and as many reads; without it as fast as the cluster answers.")
+            description = "Maximum writes per second, and likewise reads (default: unlimited).")
     private @Nullable Integer rate;
 
-    @Option(names = "--keep", description = "The keys stay in the cluster.")
+    @Option(names = "--keep", description = "Keep the written keys in the cluster.")
     private boolean keep;
 
-    @Option(names = "--json", description = "The report as JSON.")
+    @Option(names = "--json", description = "Print the report as JSON.")
     private boolean json;
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        Duration time = LabOptionParser.time("--for", lasting);
-        RunningLab open = LabLifecycle.ofThisUser().open(lab.name());
-        new MemberReachabilityCheck(open.name(), open.needCluster()).check();
+        Duration time = LabOptionParser.time("--for", duration);
+        RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
+        new MemberReachabilityCheck(runningLab.name(), runningLab.needCluster()).check();
         LoadReport report;
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
-            report = run(open, time, view.progress());
+            report = run(runningLab, time, view.progress());
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(json ? report.json() + "\n" : report.text());
         out.flush();
-        return report.ok() ? 0 : LOST;
+        return report.ok() ? 0 : EXIT_WRITE_LOST;
     }
 
     private LoadSpec load(LabCluster cluster) {
@@ -109,41 +105,43 @@ final class LoadCommand implements Callable<Integer> {
                 : load;
     }
 
-    private LoadReport run(RunningLab open, Duration time, ProgressListener progress)
+    private LoadReport run(RunningLab runningLab, Duration time, ProgressListener progress)
             throws Failure, InterruptedException {
-        try (LoadClient client = LoadClient.start(load(open.needCluster()))) {
+        try (LoadClient client = LoadClient.start(load(runningLab.needCluster()))) {
             try (ProgressListener.Step step = progress.start("load")) {
                 long end = System.nanoTime() + time.toNanos();
                 while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {
-                    Thread.sleep(LOOK);
-                    requireRunning(open);
-                    step.now(shown(client.snapshot()));
+                    Thread.sleep(POLL_INTERVAL);
+                    requireRunning(runningLab);
+                    step.now(describe(client.snapshot()));
                 }
-                step.done(shown(client.snapshot()));
+                step.done(describe(client.snapshot()));
             } catch (InterruptedException e) {
-                // Ctrl-C asks for the report now, not for none.
+                // Ctrl-C stops the load but still produces the report.
                 return client.stop();
             }
             return client.stop();
         }
     }
 
-    /** Another lab may get the addresses of one that is gone. */
-    private static void requireRunning(RunningLab open) throws Failure {
-        if (!Files.exists(open.inventory())) {
-            throw Failure.of(Failure.Kind.UNREACHABLE, "lab " + open.name() + " is gone")
-                    .why("it was taken down while the load went on; nothing was read back");
+    /** Fails if the lab was removed, since another lab may reuse its addresses. */
+    private static void requireRunning(RunningLab runningLab) throws Failure {
+        if (!Files.exists(runningLab.inventory())) {
+            throw Failure.of(
+                            Failure.Kind.UNREACHABLE,
+                            "lab " + runningLab.name() + " no longer exists")
+                    .why("it was removed during the load; no writes were verified");
         }
     }
 
-    private static String shown(LoadSnapshot now) {
+    private static String describe(LoadSnapshot snapshot) {
         return String.format(
                 Locale.ROOT,
                 "%d writes (%d failed), %d reads (%d failed), longest write gap %d ms",
-                now.writes(),
-                now.writesFailed(),
-                now.reads(),
-                now.readsFailed(),
-                now.longestWriteGap().toMillis());
+                snapshot.writes(),
+                snapshot.writesFailed(),
+                snapshot.reads(),
+                snapshot.readsFailed(),
+                snapshot.longestWriteGap().toMillis());
     }
 }

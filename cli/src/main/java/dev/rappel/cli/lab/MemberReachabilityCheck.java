@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The addresses at which this machine reaches a lab's members. Where there is none, a load would
- * fail call by call, and its report would not say why.
+ * Checks that this machine can reach a lab's members. Without this check, every request of a load
+ * would fail and the report would not say why.
  */
 record MemberReachabilityCheck(String lab, LabCluster cluster) {
     private static final int CONNECT_MILLIS = 1_000;
 
-    /** One member is enough: a load may be there to show what the loss of the others costs. */
+    /**
+     * One reachable member is enough, since a load may be measuring the effect of losing the
+     * others.
+     */
     void check() throws Failure, InterruptedException {
         if (cluster.members().stream().anyMatch(MemberReachabilityCheck::isOpen)) {
             return;
@@ -27,23 +30,21 @@ record MemberReachabilityCheck(String lab, LabCluster cluster) {
             throw Failure.of(
                             Failure.Kind.UNREACHABLE,
                             "this machine cannot reach the members of lab " + lab)
-                    .why("they answer on their own hosts, but let nothing in from here")
+                    .why("they respond on their own hosts but do not accept connections from here")
                     .help(
-                            "a lab that was made with --jump is reached through its jump host"
-                                    + " alone: make one without it (rappel lab up --name OTHER)");
+                            "a lab created with --jump is reachable only through its jump host; create one without it (rappel lab up --name OTHER)");
         }
         throw Failure.of(Failure.Kind.UNREACHABLE, "no member of lab " + lab + " answers")
                 .why(
-                        "etcd.service there: "
+                        "state of etcd.service: "
                                 + members.stream()
                                         .map(m -> m.member().name() + " " + m.unit())
                                         .collect(Collectors.joining(", ")))
-                // The first member to start would wait for the others.
+                // Without --no-block, the first member to start would wait for the others.
                 .help(
                         "rappel lab status --name "
                                 + lab
-                                + " shows faults; a member that was stopped starts with: rappel lab"
-                                + " ssh --name "
+                                + " shows faults; to start a stopped member: rappel lab ssh --name "
                                 + lab
                                 + " "
                                 + members.getFirst().member().name()

@@ -1,7 +1,7 @@
 package dev.rappel.cli.lab;
 
 /**
- * A command that passes words on to another program: behind the first of them every option is that
- * program's.
+ * A command that forwards its arguments to another program. Options after the first positional
+ * argument belong to that program.
  */
 public interface PassThroughCommand {}

@@ -22,11 +22,11 @@ import picocli.CommandLine.Spec;
         name = "releases",
         mixinStandardHelpOptions = true,
         description =
-                "Gets etcd releases into the store, and shows what the store holds and where it came from.",
+                "Fetches etcd releases into the store, and lists the stored releases with their origin.",
         footer = {
             "",
-            "A release comes from the store, else from the folder or mirror that RAPPEL_RELEASES names, else from",
-            "etcd's own downloads, else from a build of etcd's published Go modules (3.5.33, 3.5.36, 3.6.14, 3.6.17,",
+            "A release is taken from the store, then from the directory or mirror in RAPPEL_RELEASES, then from",
+            "etcd's official downloads, or else built from etcd's published Go modules (3.5.33, 3.5.36, 3.6.14, 3.6.17,",
             "3.6.18, 3.7.1, 3.7.4, 3.7.5).",
             "Example: rappel lab releases 3.5.33 3.4.45"
         })
@@ -36,15 +36,15 @@ final class ReleaseStoreCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "VERSION",
-            description = "Releases to get; without any only the list.")
-    private List<String> wanted = new ArrayList<>();
+            description = "Releases to fetch (default: only list the store).")
+    private List<String> requested = new ArrayList<>();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         ReleaseStore store = ReleaseStore.ofThisUser();
         List<EtcdVersion> versions = new ArrayList<>();
-        for (String word : wanted) {
-            versions.add(EtcdVersion.parse(word));
+        for (String version : requested) {
+            versions.add(EtcdVersion.parse(version));
         }
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
             get(store, versions, view.progress());

@@ -11,43 +11,43 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code rappel lab ssh}: the user's own OpenSSH, with the lab's settings. */
+/** {@code rappel lab ssh}: runs the system's OpenSSH client with the lab's configuration. */
 @Command(
         name = "ssh",
         mixinStandardHelpOptions = true,
-        description = "Logs in to a host of the lab, or runs a command on it.")
+        description = "Logs in to a lab host, or runs a command on it.")
 final class SshCommand implements Callable<Integer>, PassThroughCommand {
     @Mixin private LabNameOption lab = new LabNameOption();
 
     @Parameters(
             index = "0",
             paramLabel = "HOST",
-            description = "A host's name, as rappel lab status shows it.")
+            description = "A host name, as shown by rappel lab status.")
     private String host = "";
 
     @Parameters(
             index = "1..*",
             paramLabel = "COMMAND",
-            description = "What to run there, options and all; a shell without it.")
+            description = "Command to run, with its options (default: a shell).")
     private List<String> command = new ArrayList<>();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        RunningLab open = LabLifecycle.ofThisUser().open(lab.name());
-        List<String> words =
+        RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
+        List<String> arguments =
                 new ArrayList<>(
                         List.of(
                                 "ssh",
                                 "-F",
-                                open.hosts().folder().sshConfig().toString(),
-                                open.hosts().host(host).name()));
-        words.addAll(command);
+                                runningLab.hosts().folder().sshConfig().toString(),
+                                runningLab.hosts().host(host).name()));
+        arguments.addAll(command);
         try {
-            return new ProcessBuilder(words).inheritIO().start().waitFor();
+            return new ProcessBuilder(arguments).inheritIO().start().waitFor();
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot start ssh")
                     .why(String.valueOf(e.getMessage()))
-                    .help("install OpenSSH's client (Debian: apt-get install openssh-client)")
+                    .help("install the OpenSSH client (Debian: apt-get install openssh-client)")
                     .cause(e);
         }
     }

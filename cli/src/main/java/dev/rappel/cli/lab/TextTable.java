@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows under headings, columns as wide as their widest cell, two blanks between them. */
+/** A table with headings, whose columns fit their widest cell and are separated by two spaces. */
 final class TextTable {
     private final List<List<String>> rows = new ArrayList<>();
 

@@ -1,7 +1,8 @@
 /**
- * {@code rappel lab}: real hosts with real etcd on this machine, to rehearse on.
+ * {@code rappel lab}: local hosts running real etcd, for rehearsing changes.
  *
- * <p>One class for each command under it; what they do is the lab's, what they print is theirs.
+ * <p>There is one class per subcommand. Each handles options and output, and delegates the work to
+ * the lab module.
  */
 @NullMarked
 package dev.rappel.cli.lab;

@@ -10,19 +10,19 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
 /**
- * The progress of one command, on standard error; chosen by what standard error is. Close it before
- * the result.
+ * Shows a command's progress on standard error: live on a terminal, otherwise as plain lines. Close
+ * it before printing the result.
  */
 public final class CommandProgress implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final ProgressListener progress;
     private final Thread ticker;
-    private final Runnable last;
+    private final Runnable cleanup;
 
-    private CommandProgress(ProgressListener progress, Runnable tick, Runnable last) {
+    private CommandProgress(ProgressListener progress, Runnable tick, Runnable cleanup) {
         this.progress = progress;
-        this.last = last;
+        this.cleanup = cleanup;
         this.ticker = Thread.ofVirtual().name("progress").start(() -> tickUntilInterrupted(tick));
     }
 
@@ -59,7 +59,7 @@ public final class CommandProgress implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        last.run();
+        cleanup.run();
     }
 
     private static Optional<Terminal> terminal() {
@@ -67,7 +67,7 @@ public final class CommandProgress implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            // Ctrl-C keeps its meaning: the JVM's own shutdown hooks clean up.
+            // Leave Ctrl-C to the JVM, whose shutdown hooks clean up.
             return Optional.of(
                     TerminalBuilder.builder()
                             .system(true)
@@ -76,7 +76,7 @@ public final class CommandProgress implements AutoCloseable {
                             .nativeSignals(false)
                             .build());
         } catch (IOException | IllegalStateException e) {
-            // Standard error goes to a file, or this terminal is none that can be drawn on.
+            // Standard error is redirected, or the terminal lacks cursor control.
             return Optional.empty();
         }
     }
@@ -85,7 +85,7 @@ public final class CommandProgress implements AutoCloseable {
         try {
             terminal.close();
         } catch (IOException e) {
-            // Nothing of ours is lost: the lines are on the screen already.
+            // Safe to ignore: all output has already been written.
             return;
         }
     }

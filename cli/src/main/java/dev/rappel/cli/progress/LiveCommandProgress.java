@@ -10,8 +10,8 @@ import org.jline.utils.Display;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Progress on a terminal: the steps under way in a live area at the bottom, finished ones scrolling
- * above it.
+ * Shows progress on a terminal. Running steps appear in a live area at the bottom, and finished
+ * steps scroll above it.
  */
 final class LiveCommandProgress implements ProgressListener, RunningStep.View {
     private final Terminal terminal;
@@ -35,7 +35,7 @@ final class LiveCommandProgress implements ProgressListener, RunningStep.View {
         return step;
     }
 
-    /** Draws the live area anew; called from a timer. */
+    /** Redraws the live area; called from a timer. */
     synchronized void tick() {
         if (!running.isEmpty()) {
             draw();
@@ -49,8 +49,9 @@ final class LiveCommandProgress implements ProgressListener, RunningStep.View {
 
     private void draw() {
         long now = nanoTime.getAsLong();
-        int room = Math.max(1, terminal.getSize().getRows() - 2);
-        List<String> shown = running.stream().limit(room).map(s -> s.running(lines, now)).toList();
+        int maxLines = Math.max(1, terminal.getSize().getRows() - 2);
+        List<String> shown =
+                running.stream().limit(maxLines).map(s -> s.running(lines, now)).toList();
         show(shown);
     }
 

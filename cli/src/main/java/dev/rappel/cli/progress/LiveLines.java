@@ -6,11 +6,11 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.Display;
 
-/** Lines at the bottom of a terminal that are drawn anew in place. */
+/** Lines at the bottom of a terminal that are redrawn in place. */
 public final class LiveLines {
     private LiveLines() {}
 
-    /** Shows these in the place of those before, each cut at the terminal's edge. */
+    /** Replaces the current lines, truncating each to the terminal width. */
     public static void show(Terminal terminal, Display display, List<String> lines) {
         Size size =
                 Size.of(

@@ -11,18 +11,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Progress where there is no terminal: a line when a step has taken longer than a second, another
- * one every ten seconds while it goes on, and one when it ends. Quick steps leave no line.
+ * Shows progress without a terminal. A step prints a line after one second, another every ten
+ * seconds, and one when it ends. Fast steps print nothing.
  */
 final class PlainCommandProgress implements ProgressListener, RunningStep.View {
-    private static final long WORTH_A_LINE = Duration.ofSeconds(1).toNanos();
-    private static final long REMINDER = Duration.ofSeconds(10).toNanos();
+    private static final long FIRST_LINE_DELAY = Duration.ofSeconds(1).toNanos();
+    private static final long REMINDER_INTERVAL = Duration.ofSeconds(10).toNanos();
 
     private final PrintWriter out;
     private final StepLineFormat lines;
     private final LongSupplier nanoTime;
 
-    /** Each with the time of its last line, or none yet. */
+    /** The running steps, each with the time of its last line, if any. */
     private final Map<RunningStep, Optional<Long>> running = new LinkedHashMap<>();
 
     PlainCommandProgress(PrintWriter out, StepLineFormat lines, LongSupplier nanoTime) {
@@ -38,11 +38,13 @@ final class PlainCommandProgress implements ProgressListener, RunningStep.View {
         return step;
     }
 
-    /** Prints what is due by now; called from a timer about twice a second. */
+    /** Prints the lines that are due; called from a timer. */
     synchronized void tick() {
         long now = nanoTime.getAsLong();
         running.replaceAll((step, lastLine) -> {
-            long due = lastLine.map(at -> at + REMINDER).orElse(step.started + WORTH_A_LINE);
+            long due =
+                    lastLine.map(at -> at + REMINDER_INTERVAL)
+                            .orElse(step.started + FIRST_LINE_DELAY);
             if (now < due) {
                 return lastLine;
             }
@@ -56,7 +58,7 @@ final class PlainCommandProgress implements ProgressListener, RunningStep.View {
         boolean announced = running.getOrDefault(step, Optional.empty()).isPresent();
         running.remove(step);
         long now = nanoTime.getAsLong();
-        if (outcome == null || announced || now - step.started >= WORTH_A_LINE) {
+        if (outcome == null || announced || now - step.started >= FIRST_LINE_DELAY) {
             print(step.ended(lines, outcome, now));
         }
     }

@@ -4,16 +4,16 @@ import dev.rappel.lab.process.ProgressListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step under way, the same for every view; its view says what is seen when it ends. All is
- * guarded by the view.
+ * A step in progress, which notifies its view when it ends. All state is guarded by the view's
+ * monitor.
  */
 final class RunningStep implements ProgressListener.Step {
-    /** The parts that differ between views. */
+    /** The view that displays a step. */
     interface View {
         /**
-         * A step has ended, for the first and only time.
+         * Called exactly once, when a step ends.
          *
-         * @param outcome null when it was closed without having been done
+         * @param outcome null if the step was closed without completing
          */
         void ended(RunningStep step, @Nullable String outcome);
     }
@@ -34,7 +34,7 @@ final class RunningStep implements ProgressListener.Step {
         return lines.running(what, detail, now - started);
     }
 
-    /** The line with which it ends. */
+    /** Formats the step's final line. */
     String ended(StepLineFormat lines, @Nullable String outcome, long now) {
         return outcome == null
                 ? lines.failed(what, now - started)

@@ -4,14 +4,14 @@ import java.nio.charset.Charset;
 import java.util.Locale;
 
 /**
- * The words and signs of a step's line; meaning never hangs on colour, and a plain charset gets
- * plain signs.
+ * Formats a step's line. Meaning never depends on colour, and symbols fall back to ASCII if the
+ * charset lacks them.
  */
 record StepLineFormat(boolean plainSigns) {
-    private static final String SIGNS = "✓✗▸…";
+    private static final String SYMBOLS = "✓✗▸…";
 
     static StepLineFormat in(Charset charset) {
-        return new StepLineFormat(!charset.canEncode() || !charset.newEncoder().canEncode(SIGNS));
+        return new StepLineFormat(!charset.canEncode() || !charset.newEncoder().canEncode(SYMBOLS));
     }
 
     String running(String what, String detail, long nanos) {
@@ -27,8 +27,8 @@ record StepLineFormat(boolean plainSigns) {
         return line(plainSigns ? "x" : "✗", what, nanos);
     }
 
-    private static String line(String sign, String text, long nanos) {
-        return " " + sign + " " + text + "  " + seconds(nanos);
+    private static String line(String symbol, String text, long nanos) {
+        return " " + symbol + " " + text + "  " + seconds(nanos);
     }
 
     private static String seconds(long nanos) {

@@ -1,8 +1,8 @@
 /**
- * Progress of work that takes time: a live area on a terminal, plain lines elsewhere. Both tell the
- * same steps.
+ * Progress output for slow operations: a live area on a terminal, plain lines elsewhere. Both
+ * report the same steps.
  *
- * <p>Must not know what the steps do.
+ * <p>This package must not depend on what the steps do.
  */
 @NullMarked
 package dev.rappel.cli.progress;
