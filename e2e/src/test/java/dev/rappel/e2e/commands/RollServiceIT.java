@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("commands")
 final class RollServiceIT {
     private static final Path EXAMPLE = Path.of("../playbooks/examples/roll-service");
-    private static final Path GOLDEN = Path.of("src/test/resources/roll-service");
+    private static final Path GOLDEN = Path.of("../cli/src/test/resources/roll-service");
 
     @TempDir private static Path folder;
     private static Site site;
