@@ -5,6 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.leadership.LeaderStepDownModule;
 import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
@@ -226,11 +227,11 @@ final class AvailabilityProber implements BackgroundTask {
     public Value.Fields end() {
         over = true;
         threads.forEach(Thread::interrupt);
-        long last = System.nanoTime() + ENDING.toNanos();
+        Countdown countdown = new Countdown(ENDING);
         boolean interrupted = false;
         for (Thread thread : threads) {
             try {
-                boolean _ = thread.join(Duration.ofNanos(Math.max(1, last - System.nanoTime())));
+                boolean _ = thread.join(ENDING.minus(countdown.elapsed()));
             } catch (InterruptedException e) {
                 interrupted = true;
             }

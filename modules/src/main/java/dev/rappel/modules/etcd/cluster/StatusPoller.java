@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
@@ -45,10 +46,10 @@ public final class StatusPoller implements AutoCloseable {
 
     /** Returns once it looks as if all have come to what is wanted, and after a second at most. */
     public void rest() throws InterruptedException {
-        long end = System.nanoTime() + MOST.toNanos();
+        Countdown countdown = new Countdown(MOST);
         do {
             host.pause(PAUSE);
-        } while (System.nanoTime() - end < 0 && !all());
+        } while (!countdown.isOver() && !all());
     }
 
     /** Stops at the first that is not there yet: what is waited for comes to all at once. */

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.downgrade;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -85,7 +86,7 @@ final class DowngradeSwitch {
                     }
                 }
             }
-            long begin = System.nanoTime();
+            Countdown countdown = new Countdown(timeout);
             boolean nudged = false;
             while (true) {
                 List<ClusterProblem> missing =
@@ -98,8 +99,7 @@ final class DowngradeSwitch {
                 if (missing.isEmpty()) {
                     return;
                 }
-                Duration gone = Duration.ofNanos(System.nanoTime() - begin);
-                if (gone.compareTo(timeout) > 0) {
+                if (countdown.isOver()) {
                     boolean off = !lowered && calledOff(rpc);
                     throw Failure.of(
                                     Failure.Kind.FAILED,
@@ -107,7 +107,7 @@ final class DowngradeSwitch {
                             .why(ClusterProblem.seen(missing))
                             .help(off ? "it was called off again" : "it is still enabled");
                 }
-                if (!nudged && gone.compareTo(NUDGE_AFTER) > 0) {
+                if (!nudged && countdown.elapsed().compareTo(NUDGE_AFTER) > 0) {
                     nudged = true;
                     nudge(rpc);
                 }
@@ -221,7 +221,7 @@ final class DowngradeSwitch {
             }
             // A 3.5 never answers this; what it did shows below.
         }
-        long end = System.nanoTime() + timeout.toNanos();
+        Countdown countdown = new Countdown(timeout);
         while (true) {
             ClusterState state = DowngradeStateQuery.at(host, connections);
             List<ClusterProblem> missing = new ArrayList<>();
@@ -234,7 +234,7 @@ final class DowngradeSwitch {
             missing.addAll(notRaised(state));
             if (missing.isEmpty()) {
                 return;
-            } else if (System.nanoTime() - end > 0) {
+            } else if (countdown.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, "the downgrade was not called off everywhere")
                         .why(ClusterProblem.seen(missing))
                         .help(

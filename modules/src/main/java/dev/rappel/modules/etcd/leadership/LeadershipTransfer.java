@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -111,7 +112,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
             stays = refused;
             given = LATE;
         }
-        long end = System.nanoTime() + given.toNanos();
+        Countdown countdown = new Countdown(given);
         while (true) {
             switch (way(rpc.status(), term)) {
                 case GONE -> {
@@ -122,7 +123,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                 }
                 case GOING -> {}
             }
-            if (System.nanoTime() - end > 0) {
+            if (countdown.isOver()) {
                 throw stays;
             }
             host.pause(PAUSE);

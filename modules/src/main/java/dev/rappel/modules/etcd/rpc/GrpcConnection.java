@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.rpc;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.net.NettyBridge;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
@@ -287,7 +288,7 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     private <A> A again(String asked, Supplier<A> work) throws Failure, InterruptedException {
-        long end = System.nanoTime() + EtcdClient.CALL.toNanos();
+        Countdown countdown = new Countdown(EtcdClient.CALL);
         while (true) {
             hurry();
             // Until a new connection is begun, the channel answers with the end of the old one.
@@ -298,7 +299,7 @@ final class GrpcConnection implements AutoCloseable {
                 if (Thread.interrupted()) {
                     throw new InterruptedException(asked);
                 }
-                if (!isUnsent(e) || System.nanoTime() - end > 0) {
+                if (!isUnsent(e) || countdown.isOver()) {
                     throw words.of(asked, e, bridge.trouble());
                 }
             }
