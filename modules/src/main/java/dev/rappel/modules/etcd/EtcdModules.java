@@ -36,7 +36,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The modules that know etcd. */
+/** Registers the etcd modules. */
 public final class EtcdModules implements ModuleSource {
     private final MemberModules host = new MemberModules();
     private final SnapshotReader snapshots =
@@ -44,7 +44,7 @@ public final class EtcdModules implements ModuleSource {
 
     @Override
     public String name() {
-        return "Rappel's modules for etcd";
+        return "Rappel's etcd modules";
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The rollbacks of the playbooks that change etcd's version or add a member. */
+/** Suggests the rollback for playbooks that change etcd's version or add a member. */
 public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     private static final String ARCHIVE = "etcd_archive";
     private static final String TARGET = "etcd_target";
@@ -30,19 +30,22 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
                             List.of("etcd_remove"),
                             Optional.of("etcd_remove")));
         }
-        Function<String, Optional<String>> texts =
+        Function<String, Optional<String>> strings =
                 name -> variables.apply(name).flatMap(EtcdRollbackAdvisor::text);
-        if (texts.apply("etcd_archives").isPresent()) {
-            Optional<RollbackRecipe> ladder =
+        if (strings.apply("etcd_archives").isPresent()) {
+            Optional<RollbackRecipe> multiStep =
                     variables.apply("first").flatMap(EtcdRollbackAdvisor::toFirstVersion);
-            if (ladder.isPresent()) {
-                return ladder;
+            if (multiStep.isPresent()) {
+                return multiStep;
             }
         }
-        return texts.apply("etcd_way_back").flatMap(playbook -> ofStep(playbook, texts));
+        return strings.apply("etcd_way_back").flatMap(playbook -> ofStep(playbook, strings));
     }
 
-    /** Several steps are undone by the same playbook, with the minor that the first step left. */
+    /**
+     * A multi-step version change is rolled back by the same playbook, targeting the minor version
+     * that the first step started from.
+     */
     private static Optional<RollbackRecipe> toFirstVersion(Value firstStep) {
         if (!(firstStep instanceof Value.Fields step)) {
             return Optional.empty();
@@ -59,15 +62,15 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     }
 
     private static Optional<RollbackRecipe> ofStep(
-            String playbook, Function<String, Optional<String>> texts) {
-        Optional<MinorVersion> from = texts.apply("etcd_from").flatMap(MinorVersion::parse);
-        Optional<MinorVersion> to = texts.apply("etcd_to").flatMap(MinorVersion::parse);
+            String playbook, Function<String, Optional<String>> strings) {
+        Optional<MinorVersion> from = strings.apply("etcd_from").flatMap(MinorVersion::parse);
+        Optional<MinorVersion> to = strings.apply("etcd_to").flatMap(MinorVersion::parse);
         if (from.isPresent() && to.isPresent() && from.get().compareTo(to.get()) <= 0) {
             return Optional.of(
                     reinstall(
                             from.equals(to) ? Optional.empty() : Optional.of(playbook),
                             from.get(),
-                            texts));
+                            strings));
         }
         // A downgrade keeps the previous binaries on the hosts, so its rollback needs no release.
         return Optional.of(
@@ -80,14 +83,15 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     }
 
     /**
-     * An upgrade or a patch is undone by installing the previous release, which the operator has.
+     * An upgrade or patch is rolled back by reinstalling the previous release, which the operator
+     * must supply.
      */
     private static RollbackRecipe reinstall(
             Optional<String> playbook,
             MinorVersion previous,
-            Function<String, Optional<String>> texts) {
+            Function<String, Optional<String>> strings) {
         String release = "the etcd " + previous + " release that the cluster ran before";
-        boolean fromArchive = texts.apply(ARCHIVE).isPresent();
+        boolean fromArchive = strings.apply(ARCHIVE).isPresent();
         RollbackRecipe.Input input =
                 fromArchive
                         ? new RollbackRecipe.Input("OLD_ARCHIVE", "the archive of " + release)

@@ -1,9 +1,9 @@
 /**
- * The modules that know etcd: what a member and its cluster are like, and how they are changed
- * without losing the quorum or a write.
+ * The etcd modules, which inspect members and clusters and change them without losing the quorum or
+ * a write.
  *
- * <p>Must not know how the engine plans, rolls or speaks SSH: only the engine's {@code module} room
- * and what that uses.
+ * <p>Must not depend on the engine's planning, rollout or SSH code, only on its {@code module}
+ * package and that package's dependencies.
  */
 @NullMarked
 package dev.rappel.modules.etcd;

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The files with certificates that a running member was told: its own and its authorities'. */
+/** Checks the certificate and CA files of a running member for expiry. */
 public final class CertificateExpiryCheck {
-    private static final long LARGEST = 1 << 20;
+    private static final long MAX_FILE_SIZE = 1 << 20;
 
-    private static final List<String> NAMED =
+    private static final List<String> CERTIFICATE_OPTIONS =
             List.of(
                     "client-cert-file",
                     "peer-client-cert-file",
@@ -26,19 +26,19 @@ public final class CertificateExpiryCheck {
     private CertificateExpiryCheck() {}
 
     /**
-     * The certificates that have run out or soon will, each in a text for people. What cannot be
-     * looked at is told in the same way.
+     * Returns a message for each certificate that has expired or expires soon, and for each that
+     * could not be read.
      *
-     * @param within how soon
+     * @param within how far ahead to look
      */
     public static List<String> expiring(HostAccess host, MemberAccess access, Duration within)
             throws Failure, InterruptedException {
         List<String> found = new ArrayList<>();
         try {
             for (String path : paths(RunningMemberOptions.of(host, access.unit()))) {
-                Optional<byte[]> text = host.read(path, LARGEST);
+                Optional<byte[]> text = host.read(path, MAX_FILE_SIZE);
                 if (text.isEmpty()) {
-                    found.add(path + " is not there");
+                    found.add(path + " does not exist");
                     continue;
                 }
                 ExpiringCertificate.of(new PemReader(path, text.get()), Instant.now(), within)
@@ -49,7 +49,7 @@ public final class CertificateExpiryCheck {
             if (e.kind() == Failure.Kind.UNREACHABLE) {
                 throw e;
             }
-            found.add("not all certificates could be looked at: " + e.getMessage());
+            found.add("could not check all certificates: " + e.getMessage());
         }
         return found;
     }
@@ -58,7 +58,7 @@ public final class CertificateExpiryCheck {
         Set<String> paths = new LinkedHashSet<>();
         running.certificate().ifPresent(paths::add);
         running.peerCertificate().ifPresent(paths::add);
-        NAMED.forEach(name -> running.path(name).ifPresent(paths::add));
+        CERTIFICATE_OPTIONS.forEach(name -> running.path(name).ifPresent(paths::add));
         return paths;
     }
 }

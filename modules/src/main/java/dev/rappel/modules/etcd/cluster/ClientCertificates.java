@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The certificates for speaking to one member: those that are given, and the member's own files for
- * the rest.
+ * The TLS material for connecting to one member. Files that the user did not supply default to the
+ * member's own.
  *
- * @param client whom to trust, and who to be
- * @param shown the certificate that the member itself shows; empty where its authority is given
+ * @param client the trusted certificates and the client identity
+ * @param shown the member's serving certificate; empty if the user supplied a CA
  */
 record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown) {
-    private static final long LARGEST = 1 << 20;
+    private static final long MAX_FILE_SIZE = 1 << 20;
 
     static ClientCertificates of(HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
@@ -37,30 +37,30 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
     private static ClientCertificates load(
             HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
-        Optional<EtcdClientTls.Own> own = own(host, access, running);
+        Optional<EtcdClientTls.Own> own = clientIdentity(host, access, running);
         if (access.cacert().isPresent()) {
-            List<X509Certificate> given = here(access.cacert().get()).certificates();
+            List<X509Certificate> given = readLocal(access.cacert().get()).certificates();
             return new ClientCertificates(new EtcdClientTls(given, own), Optional.empty());
         }
         List<X509Certificate> trusted = new ArrayList<>();
         Optional<String> ca = running.path("trusted-ca-file");
         if (ca.isPresent()) {
-            trusted.addAll(there(host, ca.get()).certificates());
+            trusted.addAll(readRemote(host, ca.get()).certificates());
         }
-        // What the member shows was read from the member itself, over a connection that we trust:
-        // that very certificate is as good as any authority's word for it.
+        // The serving certificate was read from the member's host over trusted SSH, so pinning it
+        // is as safe
+        // as verifying it against a CA.
         Optional<String> file = running.certificate();
         Optional<X509Certificate> shown = Optional.empty();
         if (file.isPresent()) {
-            List<X509Certificate> chain = there(host, file.get()).certificates();
+            List<X509Certificate> chain = readRemote(host, file.get()).certificates();
             shown = Optional.of(chain.getFirst());
-            stillGood(host, file.get(), chain.getFirst());
+            requireUnexpired(host, file.get(), chain.getFirst());
             trusted.addAll(chain);
         }
         if (trusted.isEmpty()) {
             throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "no certificate authority is known for the member on " + host.name())
+                            Failure.Kind.REFUSED, "no CA is known for the member on " + host.name())
                     .why("neither its trusted-ca-file nor its cert-file is set")
                     .help("set etcd_client_cacert");
         }
@@ -68,16 +68,16 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
     }
 
     /**
-     * The name to look for in the member's certificate: the wanted one, or one that it has where it
-     * is known to be the member's whatever it is for. With {@code auto-tls} it is for the address
-     * that the member listens on, which may be {@code ::}.
+     * Returns the name to verify the serving certificate against: {@code wanted}, or one of the
+     * certificate's own names if it is pinned. With {@code auto-tls} the certificate is issued for
+     * the listen address, which may be {@code ::}.
      */
     String name(String wanted) {
         return shown.map(c -> CertificateNames.of(c).nearest(wanted)).orElse(wanted);
     }
 
-    /** Nobody looks at the dates of a certificate that is trusted itself, and clients do. */
-    private static void stillGood(HostAccess host, String path, X509Certificate shown)
+    /** Java skips the validity check for a pinned certificate, but etcd's clients do not. */
+    private static void requireUnexpired(HostAccess host, String path, X509Certificate shown)
             throws Failure {
         Instant end = shown.getNotAfter().toInstant();
         if (end.isBefore(Instant.now())) {
@@ -89,17 +89,18 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
         }
     }
 
-    private static Optional<EtcdClientTls.Own> own(
+    private static Optional<EtcdClientTls.Own> clientIdentity(
             HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
         if (access.cert().isPresent() && access.key().isPresent()) {
             return Optional.of(
                     new EtcdClientTls.Own(
-                            here(access.cert().get()).certificates(),
-                            here(access.key().get()).privateKey()));
+                            readLocal(access.cert().get()).certificates(),
+                            readLocal(access.key().get()).privateKey()));
         }
-        // Since 3.5 a member may have one of its own as a client, because the other is for servers
-        // only (client/pkg/transport/listener.go, TLSInfo).
+        // Since 3.5 a member may have a separate client certificate, because its serving
+        // certificate may be
+        // for server use only (client/pkg/transport/listener.go, TLSInfo).
         String kind = running.path("client-cert-file").isPresent() ? "client-" : "";
         Optional<String> cert = running.path(kind + "cert-file");
         Optional<String> key = running.path(kind + "key-file");
@@ -108,31 +109,31 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
         }
         return Optional.of(
                 new EtcdClientTls.Own(
-                        there(host, cert.get()).certificates(),
-                        there(host, key.get()).privateKey()));
+                        readRemote(host, cert.get()).certificates(),
+                        readRemote(host, key.get()).privateKey()));
     }
 
-    private static PemReader here(Path file) throws Failure {
+    private static PemReader readLocal(Path file) throws Failure {
         try {
             return new PemReader(file.toString(), Files.readAllBytes(file));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
                     .why(
                             e instanceof NoSuchFileException
-                                    ? "there is no such file"
+                                    ? "no such file"
                                     : String.valueOf(e.getMessage()));
         }
     }
 
-    private static PemReader there(HostAccess host, String path)
+    private static PemReader readRemote(HostAccess host, String path)
             throws Failure, InterruptedException {
         String name = path + " on " + host.name();
         return new PemReader(
                 name,
-                host.read(path, LARGEST)
+                host.read(path, MAX_FILE_SIZE)
                         .orElseThrow(() ->
                                 Failure.of(Failure.Kind.FAILED, "cannot read " + name)
-                                        .why("there is no such file")
+                                        .why("no such file")
                                         .help(
                                                 "set etcd_client_cacert, etcd_client_cert and"
                                                         + " etcd_client_key")));

@@ -14,94 +14,100 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Finds the problems of a cluster; pure. */
+/** Derives a cluster's problems from its observed state, without any I/O. */
 public final class ClusterHealthCheck {
-    /** The number of log entries that a member may be behind its own commits and still be close. */
+    /**
+     * How many committed log entries a member may have left to apply and still count as caught up.
+     */
     static final long CLOSE = 1_000;
 
-    /** Help for a member whose data is gone or wrong. */
+    /** Help for a member whose data is lost or corrupt. */
     static final String REPLACE =
-            "replace that member, for its data does not heal: etcdctl member remove, empty its data"
-                    + " folder, etcdctl member add";
+            "replace that member, because its data cannot be repaired: etcdctl member remove, empty its data directory, etcdctl member add";
 
     private static final String CLUSTER = "the cluster";
 
     private ClusterHealthCheck() {}
 
     /**
-     * Help for a member whose data is damaged. No playbook goes on beside it, so that a downgrade
-     * is called off by hand.
+     * Returns help for a member with corrupt data. No playbook runs while such a member exists, so
+     * a downgrade must be cancelled manually.
      */
     public static String replace(ClusterState state) {
         return downgrade(state)
-                        .map(_ -> "call the downgrade off first: etcdctl downgrade cancel; then ")
+                        .map(_ -> "cancel the downgrade first: etcdctl downgrade cancel; then ")
                         .orElse("")
                 + REPLACE;
     }
 
-    /** Everything that is wrong, at once; empty for a cluster that is well. */
+    /** Returns all problems of the cluster; empty if it is healthy. */
     public static List<ClusterProblem> findings(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
         if (strangers(state).isEmpty()) {
             state.silent().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
         }
-        elsewhere(state, found);
+        addMembersOutsidePlay(state, found);
         found.addAll(ofAnswered(state));
         return found;
     }
 
-    /** Whether a cluster of which not all members are well still serves; empty where they are. */
+    /**
+     * Reports whether a cluster with unhealthy members still serves requests; empty if all are
+     * healthy.
+     */
     public static Optional<ClusterProblem> serving(ClusterState state) {
-        long well =
+        long healthy =
                 state.answered().stream().filter(a -> a.well() && !a.status().learner()).count();
-        // Without a quorum nobody knows who has a vote.
+        // Without a quorum the list of voters is unknown.
         int all = state.voters().isEmpty() ? state.seen().size() : state.voters().size();
-        if (well == all || !state.isOneCluster() || wantsName(state)) {
+        if (healthy == all || !state.isOneCluster() || requiresLogin(state)) {
             return Optional.empty();
         } else if (state.answered().isEmpty()) {
             return Optional.of(
-                    new ClusterProblem(
-                            CLUSTER, "its state is unknown: no member could be asked", ""));
+                    new ClusterProblem(CLUSTER, "state unknown: no member could be queried", ""));
         }
-        String how;
+        String summary;
         String help = "";
         if (!state.hasQuorum()) {
             boolean lost = state.answered().stream().anyMatch(a -> a.status().leader() == 0);
-            how =
+            summary =
                     lost
                             ? "the quorum is lost, and the cluster serves no requests"
                             : "no quorum was found";
             help =
                     lost
-                            ? "start members until a majority runs; if they are lost for good:"
-                                    + " etcd-restore.yml"
+                            ? "start members until a majority is running; if they are permanently lost: etcd-restore.yml"
                             : "";
         } else {
-            how = state.alarms().isEmpty() ? "it still serves" : "it serves reads only";
+            summary = state.alarms().isEmpty() ? "still serving" : "serving reads only";
         }
         return Optional.of(
                 new ClusterProblem(
-                        CLUSTER, how + ", " + well + " of " + all + " voters are healthy", help));
+                        CLUSTER,
+                        summary + ", " + healthy + " of " + all + " voters are healthy",
+                        help));
     }
 
     /**
-     * Whether members that could be a quorum are still to agree who leads, or to find the others
-     * again: that passes by itself.
+     * Whether a majority is running but still electing a leader or reconnecting, which resolves
+     * without intervention.
      */
     public static boolean isElecting(ClusterState state) {
         List<MemberReport.Answered> answered = state.answered();
         return state.isOneCluster()
                 && answered.size() > state.seen().size() / 2
-                && !wantsName(state)
+                && !requiresLogin(state)
                 && (answered.stream().anyMatch(a -> !a.well())
                         || answered.stream().map(a -> a.status().leader()).distinct().count() > 1);
     }
 
-    /** Problems other than members that do not answer, or that are on no host of the play. */
+    /**
+     * Returns all problems except those of members that do not respond or have no host in the play.
+     */
     public static List<ClusterProblem> ofAnswered(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
         found.addAll(strangers(state));
-        membership(state, found);
+        addMembershipProblems(state, found);
         if (state.isOneCluster()) {
             leader(state, found);
         }
@@ -112,10 +118,10 @@ public final class ClusterHealthCheck {
                             found.add(
                                     new ClusterProblem(
                                             a.host(),
-                                            (status.learner() ? "a read" : "a linearizable read")
-                                                    + " through it failed: "
+                                            (status.learner() ? "read" : "linearizable read")
+                                                    + " failed: "
                                                     + failed.why(),
-                                            wantsName(failed)
+                                            requiresLogin(failed)
                                                     ? AuthStatus.TELL_WHO
                                                     : state.seeJournal(a))));
             if (status.raftIndex() - status.raftApplied() > CLOSE) {
@@ -132,25 +138,28 @@ public final class ClusterHealthCheck {
     }
 
     /**
-     * Whether etcd refused a client without a name, or without the rights, where authentication is
-     * on.
+     * Whether authentication is enabled and etcd rejected the client for missing credentials or
+     * permissions.
      */
-    private static boolean wantsName(MemberReport.ReadFailure failed) {
+    private static boolean requiresLogin(MemberReport.ReadFailure failed) {
         return failed.reason() == MemberReason.LOGIN_NEEDED;
     }
 
-    /** Then no read tells whether there is a quorum. */
-    private static boolean wantsName(ClusterState state) {
+    /** Whether every member rejected the client, in which case no read can confirm the quorum. */
+    private static boolean requiresLogin(ClusterState state) {
         return !state.answered().isEmpty()
                 && state.answered().stream()
                         .allMatch(a ->
                                 a.status().leader() != 0
                                         && a.readTrouble()
-                                                .filter(ClusterHealthCheck::wantsName)
+                                                .filter(ClusterHealthCheck::requiresLogin)
                                                 .isPresent());
     }
 
-    /** Hosts without an etcd that answers, where every member of the cluster is on another one. */
+    /**
+     * Reports hosts without a responding etcd when all members of the cluster were found on other
+     * hosts.
+     */
     public static List<ClusterProblem> strangers(ClusterState state) {
         List<ListedMember> members = state.listed();
         return !state.isOneCluster()
@@ -161,19 +170,21 @@ public final class ClusterHealthCheck {
                         .map(s ->
                                 new ClusterProblem(
                                         s.host(),
-                                        "it has no member of this cluster, whose "
+                                        "not a member of this cluster, whose "
                                                 + members.size()
                                                 + " members are on the other hosts",
-                                        "leave it out with -l 'all:!"
+                                        "exclude it with -l 'all:!"
                                                 + s.host()
                                                 + "', or "
                                                 + afterDowngrade(state)
-                                                + "make a member of it:"
-                                                + " etcd-replace-member.yml"))
+                                                + "add it as a member: etcd-replace-member.yml"))
                         .toList();
     }
 
-    /** While one is on, a member without data cannot join: neither version starts. */
+    /**
+     * Returns the enabled downgrade, if any. During a downgrade a new member cannot join with
+     * either version.
+     */
     private static Optional<MemberStatus.Downgrade> downgrade(ClusterState state) {
         return state.answered().stream()
                 .flatMap(a -> a.status().downgrade().stream())
@@ -181,12 +192,12 @@ public final class ClusterHealthCheck {
                 .findFirst();
     }
 
-    /** The step that has to come before a member is added; empty for none. */
+    /** Describes the step required before a member can be added; empty if there is none. */
     private static String afterDowngrade(ClusterState state) {
         return downgrade(state)
-                .filter(_ -> state.voters().size() != 2) // then the join cancels it
+                .filter(_ -> state.voters().size() != 2) // with two voters the join cancels it
                 .map(d ->
-                        "once the downgrade is over, or called off"
+                        "once the downgrade is finished, or cancelled"
                                 + MinorVersion.parse(d.target())
                                         .map(to -> " with " + to.next().playbookBack())
                                         .orElse("")
@@ -194,8 +205,8 @@ public final class ClusterHealthCheck {
                 .orElse("");
     }
 
-    /** Members that are on no host of the play. */
-    private static void elsewhere(ClusterState state, List<ClusterProblem> found) {
+    /** Reports members that have no host in the play. */
+    private static void addMembersOutsidePlay(ClusterState state, List<ClusterProblem> found) {
         if (!state.isOneCluster()) {
             return;
         }
@@ -205,11 +216,9 @@ public final class ClusterHealthCheck {
             for (ListedMember listed : missing) {
                 found.add(
                         new ClusterProblem(
-                                "the member " + named(listed),
-                                "it is on no host of this play",
-                                "add its host to the play: to its group in the inventory, and to -l where that"
-                                        + " is given; if it is lost for good: etcd-replace-member.yml"
-                                        + " -e etcd_remove="
+                                "member " + named(listed),
+                                "not on any host of this play",
+                                "add its host to the play: to its inventory group, and to -l if used; if it is permanently lost: etcd-replace-member.yml -e etcd_remove="
                                         + (listed.name().isEmpty()
                                                 ? MemberStatus.hex(listed.id())
                                                 : listed.name())));
@@ -219,15 +228,15 @@ public final class ClusterHealthCheck {
                     new ClusterProblem(
                             CLUSTER,
                             missing.size()
-                                    + " members did not answer, and only "
+                                    + " members did not respond, but only "
                                     + state.silent().size()
-                                    + " hosts of this play could be theirs",
+                                    + " hosts of this play are unaccounted for",
                             "add the missing hosts to the inventory"));
         }
     }
 
-    /** Each member on one host, and every host with a member of this cluster. */
-    private static void membership(ClusterState state, List<ClusterProblem> found) {
+    /** Checks that each member is on exactly one host and that all hosts belong to one cluster. */
+    private static void addMembershipProblems(ClusterState state, List<ClusterProblem> found) {
         Map<Long, String> hosts = new HashMap<>();
         TreeSet<String> clusters = new TreeSet<>();
         for (MemberReport.Answered a : state.answered()) {
@@ -236,15 +245,14 @@ public final class ClusterHealthCheck {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
-                                "the member that answers is the one of " + other,
-                                "set etcd_endpoint for each host, to where its own member"
-                                        + " answers"));
+                                "its endpoint leads to the member on " + other,
+                                "set etcd_endpoint for each host to the address of its own member"));
             }
             clusters.add(MemberStatus.hex(a.status().cluster()));
         }
-        List<ClusterProblem> alone = RebootstrappedMemberCheck.findings(state);
-        found.addAll(alone);
-        if (clusters.size() > 1 + alone.size()) {
+        List<ClusterProblem> rebootstrapped = RebootstrappedMemberCheck.findings(state);
+        found.addAll(rebootstrapped);
+        if (clusters.size() > 1 + rebootstrapped.size()) {
             found.add(
                     new ClusterProblem(
                             CLUSTER,
@@ -268,8 +276,8 @@ public final class ClusterHealthCheck {
             found.add(
                     new ClusterProblem(
                             CLUSTER,
-                            "no member with a vote is on a host of this play",
-                            "add the hosts of the others to the inventory"));
+                            "no voting member is on a host of this play",
+                            "add the other members' hosts to the inventory"));
         }
         for (MemberReport.Answered a : state.answered()) {
             if (!a.members().isEmpty() && !sameMembers(a.members(), state.listed())) {
@@ -296,7 +304,7 @@ public final class ClusterHealthCheck {
                                                         lone.host(),
                                                         MemberAccess.OF_MEMBERS.unit())))
                 .orElse(
-                        "take one cluster at a time with -l, or give the play a strategy with partition");
+                        "select one cluster at a time with -l, or give the play a strategy with partition");
     }
 
     static boolean sameMembers(List<ListedMember> a, List<ListedMember> b) {
@@ -322,9 +330,8 @@ public final class ClusterHealthCheck {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
-                                "it knows no leader",
-                                "check whether it reaches the other members' peer addresses, and"
-                                        + " whether their certificates are still good"));
+                                "has no leader",
+                                "check that it can reach the other members' peer addresses, and that their certificates are valid"));
             } else {
                 leaders.add(a.status().leader());
             }
@@ -333,7 +340,7 @@ public final class ClusterHealthCheck {
             found.add(
                     new ClusterProblem(
                             CLUSTER,
-                            "the members do not agree who leads: "
+                            "the members disagree on the leader: "
                                     + state.answered().stream()
                                             .map(a ->
                                                     a.host()
@@ -344,23 +351,22 @@ public final class ClusterHealthCheck {
         }
     }
 
-    /** Some of the alarms that members have raised; they are among all other findings too. */
-    public static List<ClusterProblem> alarms(ClusterState state, Predicate<MemberAlarm> which) {
+    /**
+     * Reports the active alarms that match the predicate. {@link #findings} includes all alarms.
+     */
+    public static List<ClusterProblem> alarms(ClusterState state, Predicate<MemberAlarm> filter) {
         return state.alarms().stream()
-                .filter(which)
+                .filter(filter)
                 .map(alarm ->
                         new ClusterProblem(
                                 alarm.member() == 0 ? CLUSTER : state.name(alarm.member()),
                                 "alarm " + alarm.kind(),
                                 switch (alarm.kind()) {
                                     case "NOSPACE" ->
-                                            "make room and take writes again: etcd-defrag.yml; or, where"
-                                                    + " its quota-backend-bytes is too small, raise it and"
-                                                    + " run etcd-rolling-restart.yml, then"
-                                                    + " etcdctl alarm disarm";
+                                            "reclaim space and disarm the alarm: etcd-defrag.yml; or, if quota-backend-bytes is too small, raise it and run etcd-rolling-restart.yml, then etcdctl alarm disarm";
                                     case MemberAlarm.CORRUPT ->
                                             replace(state) + "; only then etcdctl alarm disarm";
-                                    default -> "find out why, then etcdctl alarm disarm";
+                                    default -> "find the cause, then etcdctl alarm disarm";
                                 }))
                 .toList();
     }

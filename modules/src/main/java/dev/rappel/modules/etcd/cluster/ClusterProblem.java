@@ -8,25 +8,24 @@ import java.util.SequencedSet;
 import java.util.stream.Collectors;
 
 /**
- * Something that is not as it must be.
+ * A problem found in a cluster.
  *
- * @param who the host or member; {@code the cluster} for what is no one's alone
- * @param seen what was seen, in words that follow {@code who:}
- * @param help what to do about it
+ * @param who the affected host or member, or {@code the cluster}
+ * @param seen the observation, printed after {@code who:}
+ * @param help the remedy
  */
 public record ClusterProblem(String who, String seen, String help) {
-    /**
-     * All in one line; what is the same of several is said once, with all their names before it.
-     */
+    /** Joins the problems into one line, grouping the hosts that share an observation. */
     public static String seen(List<ClusterProblem> findings) {
-        SequencedMap<String, SequencedSet<String>> alike = new LinkedHashMap<>();
-        findings.forEach(f -> alike.computeIfAbsent(f.seen, _ -> new LinkedHashSet<>()).add(f.who));
-        return alike.entrySet().stream()
+        SequencedMap<String, SequencedSet<String>> hostsByObservation = new LinkedHashMap<>();
+        findings.forEach(f ->
+                hostsByObservation.computeIfAbsent(f.seen, _ -> new LinkedHashSet<>()).add(f.who));
+        return hostsByObservation.entrySet().stream()
                 .map(e -> String.join(", ", e.getValue()) + ": " + e.getKey())
                 .collect(Collectors.joining("; "));
     }
 
-    /** The help of all problems, each thing once. */
+    /** Joins the distinct remedies of the problems. */
     public static String help(List<ClusterProblem> findings) {
         return findings.stream()
                 .map(ClusterProblem::help)

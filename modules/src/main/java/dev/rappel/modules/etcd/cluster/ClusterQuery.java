@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Asks all members of a cluster side by side. */
+/** Queries all members of a cluster in parallel. */
 public final class ClusterQuery {
-    private static final Duration PLANNED = Duration.ofSeconds(3);
-    private static final Duration READ = Duration.ofSeconds(3);
-    private static final MinorVersion LISTS = new MinorVersion(3, 5);
+    private static final Duration PLAN_CACHE_TTL = Duration.ofSeconds(3);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+    private static final MinorVersion LINEARIZABLE_LIST_SINCE = new MinorVersion(3, 5);
 
     private ClusterQuery() {}
 
     /**
-     * The cluster of this host: all hosts that are changed together with it. While a plan is made,
-     * what was seen just before does as well.
+     * Queries the cluster formed by the hosts in this host's partition. During planning a recent
+     * result is reused.
      */
     public static ClusterState at(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
@@ -41,7 +41,7 @@ public final class ClusterQuery {
                 && DefaultMembers.ignoringEmpty(state).on(host.name()).isEmpty();
     }
 
-    /** Like {@link #at}, but an empty default member is reported as the cluster that it is. */
+    /** Like {@link #at}, but reports an empty default member as a cluster of its own. */
     static ClusterState includingDefaultMembers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         if (!host.isPlanning()) {
@@ -56,8 +56,8 @@ public final class ClusterQuery {
     }
 
     /**
-     * Connects to a member that answers for the whole cluster: that of this host, or another one
-     * where that is a learner.
+     * Connects to a member that can answer cluster-wide requests: this host's, or another if this
+     * host's is a learner.
      */
     public static EtcdClient voter(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
@@ -70,7 +70,7 @@ public final class ClusterQuery {
         ClusterState look() throws Failure, InterruptedException;
     }
 
-    /** The last look, for the tasks of one plan. */
+    /** Caches the latest cluster state for the tasks of one plan. */
     private static final class Recent implements AutoCloseable {
         private final ReentrantLock lock = new ReentrantLock();
         private Optional<ClusterState> seen = Optional.empty();
@@ -79,7 +79,7 @@ public final class ClusterQuery {
         ClusterState of(Look look) throws Failure, InterruptedException {
             lock.lockInterruptibly();
             try {
-                if (seen.isEmpty() || System.nanoTime() - at > PLANNED.toNanos()) {
+                if (seen.isEmpty() || System.nanoTime() - at > PLAN_CACHE_TTL.toNanos()) {
                     at = System.nanoTime();
                     seen = Optional.of(look.look());
                 }
@@ -105,7 +105,7 @@ public final class ClusterQuery {
                 Parallel.all(
                         hosts,
                         h ->
-                                ask(
+                                queryMember(
                                         h.name(),
                                         () -> MemberConnector.open(h, connections),
                                         Optional.empty())),
@@ -122,7 +122,7 @@ public final class ClusterQuery {
             String url,
             String clusterVersion)
             throws InterruptedException {
-        return ask(
+        return queryMember(
                 member.name(),
                 () -> MemberConnector.remote(via, access, url),
                 Optional.of(clusterVersion));
@@ -139,17 +139,19 @@ public final class ClusterQuery {
     }
 
     /**
-     * Whether a member asks the quorum before it lists the members, as it does for a linearizable
-     * read. It tells of alarms in its status, too.
+     * Whether listing members is linearizable on this version, which then also reports alarms in
+     * its status.
      */
     private static boolean listsWithQuorum(MemberStatus status) {
         return MinorVersion.parse(status.version())
-                .filter(v -> v.compareTo(LISTS) >= 0)
+                .filter(v -> v.compareTo(LINEARIZABLE_LIST_SINCE) >= 0)
                 .isPresent();
     }
 
-    /** A member that cannot be asked is part of the answer. */
-    private static MemberReport ask(
+    /**
+     * Queries one member, returning a {@link MemberReport.Silent} instead of throwing if it fails.
+     */
+    private static MemberReport queryMember(
             String host, Connector connector, Optional<String> clusterVersion)
             throws InterruptedException {
         try (EtcdClient rpc = connector.open()) {
@@ -158,28 +160,28 @@ public final class ClusterQuery {
                     clusterVersion.isPresent() ? clusterVersion.get() : rpc.clusterVersion();
             List<ListedMember> members = List.of();
             List<MemberAlarm> alarms = List.of();
-            Optional<MemberReport.ReadFailure> trouble = Optional.empty();
+            Optional<MemberReport.ReadFailure> readFailure = Optional.empty();
             try {
                 if (status.learner()) {
-                    // Before it is promoted it answers nothing for the cluster, only for itself.
-                    var _ = rpc.ownRead(READ);
+                    // A learner serves only local requests.
+                    var _ = rpc.ownRead(READ_TIMEOUT);
                 } else if (listsWithQuorum(status)) {
-                    members = rpc.members(READ);
-                    // To list them is a proposal to the cluster, which writes it to every disk.
+                    members = rpc.members(READ_TIMEOUT);
+                    // Listing alarms is a Raft proposal, which every member writes to disk.
                     alarms = status.errors().isEmpty() ? List.of() : rpc.alarms();
                 } else {
-                    rpc.linearizableRead(READ);
+                    rpc.linearizableRead(READ_TIMEOUT);
                     members = rpc.members();
                     alarms = rpc.alarms();
                 }
             } catch (Failure e) {
-                trouble =
+                readFailure =
                         Optional.of(
                                 new MemberReport.ReadFailure(
                                         MemberReason.of(e),
                                         e.why().isEmpty() ? e.what() : e.why()));
             }
-            return new MemberReport.Answered(host, status, version, members, alarms, trouble);
+            return new MemberReport.Answered(host, status, version, members, alarms, readFailure);
         } catch (Failure e) {
             return new MemberReport.Silent(host, MemberReason.of(e), e.getMessage(), e.help());
         }

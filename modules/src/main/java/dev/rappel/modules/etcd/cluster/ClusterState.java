@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All members of a cluster at one time, in the order of the inventory.
+ * The observed state of all members of a cluster, in inventory order.
  *
  * @param units the systemd unit of each host's member
  */
@@ -19,7 +19,7 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
         units = Map.copyOf(units);
     }
 
-    /** Help for a member of which only its own journal tells more. */
+    /** Returns help that points to the member's journal. */
     public String seeJournal(MemberReport member) {
         return "see its journal: journalctl -u "
                 + units.getOrDefault(member.host(), MemberAccess.OF_MEMBERS.unit());
@@ -39,12 +39,12 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
                 .toList();
     }
 
-    /** Whether all that answered are of the same cluster. */
+    /** Whether all responding members belong to the same cluster. */
     public boolean isOneCluster() {
         return answered().stream().map(a -> a.status().cluster()).distinct().count() <= 1;
     }
 
-    /** The members as the quorum knows them; empty when nobody could tell. */
+    /** Returns the most recent member list that any member reported; empty if none did. */
     public List<ListedMember> listed() {
         return answered().stream()
                 .filter(a -> !a.members().isEmpty())
@@ -53,7 +53,7 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
                 .orElse(List.of());
     }
 
-    /** The members with a vote. */
+    /** Returns the voting members. */
     public List<ListedMember> voters() {
         return listed().stream().filter(l -> !l.learner()).toList();
     }
@@ -66,10 +66,7 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
         return answered().stream().filter(a -> a.status().id() == id).findFirst();
     }
 
-    /**
-     * The hosts among these whose members can be asked for the cluster's data: not its learners,
-     * nor those that are cut off.
-     */
+    /** Returns those of the given hosts that run a healthy voting member. */
     public List<HostAccess> voters(List<HostAccess> hosts) {
         return hosts.stream()
                 .filter(h ->
@@ -78,8 +75,8 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
     }
 
     /**
-     * The host to ask about the whole cluster, as a learner does not answer: this one, or the first
-     * one with a vote where its own member has none.
+     * Returns the host to send cluster-wide requests to: this one if it runs a healthy voter,
+     * otherwise the first that does.
      */
     public HostAccess speaker(HostAccess host) {
         List<HostAccess> voters = voters(host.partitionHosts());
@@ -90,35 +87,37 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
                 .orElse(host);
     }
 
-    /** Whether more than half of those with a vote are well: then the cluster can decide. */
+    /** Whether a majority of the voters is healthy. */
     public boolean hasQuorum() {
         return hasQuorumWithout("");
     }
 
-    /** The same with one host away. */
+    /** Whether a majority of the voters is healthy without the given host. */
     boolean hasQuorumWithout(String host) {
         List<ListedMember> voters = voters();
-        long well =
+        long healthy =
                 voters.stream()
                         .flatMap(v -> byId(v.id()).stream())
                         .filter(a -> a.well() && !a.host().equals(host))
                         .count();
-        return well > voters.size() / 2;
+        return healthy > voters.size() / 2;
     }
 
-    /** The alarms of all members, each once. */
+    /** Returns the distinct alarms of all members. */
     public List<MemberAlarm> alarms() {
         return answered().stream().flatMap(a -> a.alarms().stream()).distinct().toList();
     }
 
-    /** The one that leads, as it says itself. */
+    /** Returns the member that claims leadership in the highest term. */
     public Optional<MemberReport.Answered> leader() {
         return answered().stream()
                 .filter(a -> a.status().leads())
                 .max((a, b) -> Long.compare(a.status().raftTerm(), b.status().raftTerm()));
     }
 
-    /** A member for people: its host, or its name and number where it is on none of ours. */
+    /**
+     * Returns a member's display name: its host, or its name and ID if it has no host in the play.
+     */
     public String name(long id) {
         return byId(id).map(MemberReport::host)
                 .or(() ->
@@ -126,6 +125,6 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
                                 .filter(l -> l.id() == id)
                                 .map(l -> l.name() + " (" + MemberStatus.hex(id) + ")")
                                 .findFirst())
-                .orElseGet(() -> "the member " + MemberStatus.hex(id));
+                .orElseGet(() -> "member " + MemberStatus.hex(id));
     }
 }

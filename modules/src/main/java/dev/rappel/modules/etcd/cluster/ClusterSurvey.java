@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Queries every member of one host's cluster, whichever hosts the play has. Members on hosts of the
- * play are reached over SSH; the others, as after {@code --limit}, at their client URLs through
- * this host. Members of other clusters are ignored.
+ * Queries every member of one host's cluster, regardless of which hosts are in the play. Members on
+ * hosts of the play are reached over SSH; others, such as those excluded by {@code --limit}, at
+ * their client URLs through this host. Members of other clusters are ignored.
  */
 public final class ClusterSurvey {
-    /** With more hosts than a cluster has, querying all of them for each would be quadratic. */
+    /**
+     * Above this many hosts, querying every host on behalf of every host would be too slow
+     * (quadratic).
+     */
     private static final int MAX_HOSTS_AT_ONCE = 9;
 
     private ClusterSurvey() {}
@@ -53,7 +56,8 @@ public final class ClusterSurvey {
     }
 
     /**
-     * A member that does not answer belongs to the one cluster that misses a member of its name.
+     * Returns the ID of the host's cluster. An unresponsive member is assigned to the one cluster
+     * that is missing a member of its name.
      */
     private static Optional<Long> clusterOf(
             HostAccess host, MemberAccessByHost connections, ClusterState all)

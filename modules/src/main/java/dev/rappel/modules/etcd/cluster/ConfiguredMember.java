@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a running member's own options say about it and its peers. The cluster may have changed
- * since they were written.
+ * A running member's name and peers according to its own options, which may be out of date.
  *
  * @param peerUrls one URL for each other member in {@code initial-cluster}
  */

@@ -4,8 +4,8 @@ import dev.rappel.modules.etcd.rpc.Endpoint;
 import java.util.List;
 
 /**
- * Recognizes the member that a distribution's package starts on installation: a cluster of its own
- * whose peer URL is on localhost. Pure.
+ * Recognizes the member that a distribution's package starts on installation: a single-member
+ * cluster whose peer URL is on localhost.
  */
 final class DefaultMembers {
     private DefaultMembers() {}
@@ -25,7 +25,7 @@ final class DefaultMembers {
                 state.units());
     }
 
-    /** The default members that run beside a real cluster. */
+    /** Returns the default members that run alongside a real cluster. */
     static List<MemberReport.Answered> in(ClusterState state) {
         List<MemberReport.Answered> found =
                 state.answered().stream().filter(DefaultMembers::isDefault).toList();
@@ -42,7 +42,7 @@ final class DefaultMembers {
         return new MemberReport.Silent(
                 host,
                 MemberReason.UNKNOWN,
-                "it runs an empty single-member etcd on localhost, as a package starts it",
-                "make it a member of this cluster: etcd-replace-member.yml");
+                "runs an empty single-member etcd on localhost, as started by a distribution's package",
+                "add it to this cluster: etcd-replace-member.yml");
     }
 }

@@ -1,17 +1,16 @@
 package dev.rappel.modules.etcd.cluster;
 
-/** Finds the process of a unit that is etcd, for scripts that ask it something. */
+/** Shell functions that locate the etcd process on a host. */
 public final class EtcdProcessScript {
     private EtcdProcessScript() {}
 
     /**
-     * {@code find_etcd MAIN_PID CONTROL_GROUP} sets {@code pid} and {@code exe}, both empty where
-     * no process of the unit is etcd. A shell, and what is started beside it, may stand around it.
+     * {@code find_etcd MAIN_PID CONTROL_GROUP} sets {@code pid} and {@code exe}, both empty if the
+     * unit has no etcd process. It also finds an etcd that a wrapper script started.
      *
-     * <p>{@code find_pod} does the same for the etcd of a static pod, and sets {@code uid} to the
-     * pod's.
+     * <p>{@code find_pod} does the same for a static pod, and sets {@code uid} to the pod's UID.
      *
-     * <p>{@code etcd_elsewhere} tells what else runs an etcd on the host, for {@link
+     * <p>{@code etcd_elsewhere} lists other etcd instances on the host, for {@link
      * OtherEtcdInstances}.
      */
     public static final String SCRIPT =

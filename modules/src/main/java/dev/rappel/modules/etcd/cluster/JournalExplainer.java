@@ -8,64 +8,66 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds in a member's journal why it does not serve. */
+/** Extracts from a member's journal the reason why it is not serving. */
 public final class JournalExplainer {
-    private static final int LAST = 20;
+    private static final int MAX_EVIDENCE_LINES = 20;
     private static final Pattern FATAL =
             Pattern.compile(
                     "\"level\":\"(fatal|panic)\"|^panic:|^fatal error:|\\b[CF] \\||invalid downgrade"
                             + "|flag provided but not defined|error verifying flags"
                             + "|unrecognized feature gate|shadowed by corresponding");
 
-    /** The message with which systemd starts a program. */
-    private static final Pattern BEGUN = Pattern.compile("^Starting .*\\.\\.\\.$");
+    /** Logged by systemd when it starts a unit. */
+    private static final Pattern STARTING = Pattern.compile("^Starting .*\\.\\.\\.$");
 
-    /** The message with which systemd reports a program's end. */
-    private static final Pattern ENDED = Pattern.compile("^\\S+\\.service: Main process exited");
+    /** Logged by systemd when the main process exits. */
+    private static final Pattern EXITED = Pattern.compile("^\\S+\\.service: Main process exited");
 
     private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
     /**
-     * The field with the reason where a job panics: the message only says that it did
-     * (pkg/schedule, executeJob).
+     * The field that holds the cause. When a job panics, the message itself omits it (pkg/schedule,
+     * executeJob).
      */
     private static final Pattern ERROR =
             Pattern.compile("\"(?:error|panic)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
-    /** The version of a program that is too old, and that of its cluster. */
+    /** Captures the version of a binary that is too old, and the cluster version. */
     private static final Pattern VERSIONS =
             Pattern.compile(
                     "\"current-server-version\":\"([^\"]*)\",\"determined-cluster-version\":\"([^\"]*)\"");
 
-    /** Characters that JSON writes with a backslash before them. */
+    /** A JSON-escaped quote or backslash. */
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\])");
 
-    /** The message of a program since 3.6 when the data is of a later version than itself. */
+    /** Logged since 3.6 when the data is newer than the binary. */
     static final String NEWER_DATA = "version \\S+ is not supported";
 
-    /** The start script's status when the member serves, but not what requires it. */
-    private static final int REQUIRING = 4;
+    /**
+     * The start script's exit status when the member is serving but a unit that requires it is not.
+     */
+    private static final int DEPENDENT_UNIT_FAILED = 4;
 
     private static final String JOURNAL = "journalctl -u ";
 
     private JournalExplainer() {}
 
-    /** The failure for the output of the start script of a unit. */
+    /** Builds a failure from the output of a unit's start script. */
     public static Failure failure(String host, String unit, ScriptResult reply) {
         return failure(host, unit, JOURNAL + unit, reply);
     }
 
     /**
-     * The same for a member that something else starts.
+     * Builds a failure for a member that systemd may not manage.
      *
-     * @param log the command that shows what it has said
+     * @param log the command that prints the member's log
      */
     public static Failure failure(String host, String unit, String log, ScriptResult reply) {
         List<String> lines =
                 Stream.concat(reply.out().lines(), reply.err().lines())
                         .filter(line -> !line.isBlank())
                         .toList();
-        if (reply.status() == REQUIRING && !lines.isEmpty()) {
+        if (reply.status() == DEPENDENT_UNIT_FAILED && !lines.isEmpty()) {
             List<String> others = lines.subList(1, lines.size());
             return failure(
                     host, lines.getFirst(), JOURNAL + lines.getFirst(), others, reply.status());
@@ -73,35 +75,37 @@ public final class JournalExplainer {
         return failure(host, unit, log, lines, reply.status());
     }
 
-    /** The same in one line, for those who know of which member it speaks. */
+    /** Returns only the cause, for callers that name the member themselves. */
     public static String why(ScriptResult reply) {
         String why = failure("", "", reply).why();
-        return reply.status() == REQUIRING
+        return reply.status() == DEPENDENT_UNIT_FAILED
                 ? reply.out().lines().findFirst().map(other -> other + ": " + why).orElse(why)
                 : why;
     }
 
     private static Failure failure(
-            String host, String unit, String see, List<String> lines, int status) {
-        Optional<String> said =
+            String host, String unit, String logCommand, List<String> lines, int status) {
+        Optional<String> reported =
                 lines.stream()
                         .filter(line -> line.startsWith("why "))
                         .map(line -> line.substring(4))
                         .findFirst();
         List<String> log =
                 sinceStart(lines.stream().filter(line -> !line.startsWith("why ")).toList());
-        String seen = said.orElse(log.isEmpty() ? "status " + status : log.getFirst());
+        String summary = reported.orElse(log.isEmpty() ? "status " + status : log.getFirst());
         Optional<String> fatal = reason(log);
-        return Failure.of(Failure.Kind.FAILED, unit + " on " + host + " does not serve")
-                .why(fatal.map(f -> seen + ": " + f).orElse(seen))
-                .help(fatal.flatMap(ExitExplainer::help).orElse("see `" + see + "` on " + host))
-                .evidence(log.subList(Math.max(0, log.size() - LAST), log.size()));
+        return Failure.of(Failure.Kind.FAILED, unit + " on " + host + " is not serving")
+                .why(fatal.map(f -> summary + ": " + f).orElse(summary))
+                .help(
+                        fatal.flatMap(ExitExplainer::help)
+                                .orElse("see `" + logCommand + "` on " + host))
+                .evidence(log.subList(Math.max(0, log.size() - MAX_EVIDENCE_LINES), log.size()));
     }
 
-    /** The lines since the last start, without those of the program that ran before. */
+    /** Returns the log lines since the last start. */
     private static List<String> sinceStart(List<String> log) {
         for (int i = 0; i < log.size(); i++) {
-            if (BEGUN.matcher(log.get(i)).find()) {
+            if (STARTING.matcher(log.get(i)).find()) {
                 return log.subList(i, log.size());
             }
         }
@@ -109,14 +113,14 @@ public final class JournalExplainer {
     }
 
     /**
-     * The first line that says why a program ended, without what surrounds it: that of its last
-     * start that has one, for what is older may be mended, and the newest may not have come so far.
+     * Returns the fatal message of the most recent start that logged one. Older errors may have
+     * been fixed, and the latest start may not have failed yet.
      */
     public static Optional<String> reason(List<String> log) {
         int end = log.size();
         for (int i = log.size() - 1; i >= 0; i--) {
-            if (i == 0 || BEGUN.matcher(log.get(i)).find()) {
-                Optional<String> found = reasonOfOne(log.subList(i, end));
+            if (i == 0 || STARTING.matcher(log.get(i)).find()) {
+                Optional<String> found = reasonOfStart(log.subList(i, end));
                 if (found.isPresent()) {
                     return found;
                 }
@@ -126,18 +130,21 @@ public final class JournalExplainer {
         return Optional.empty();
     }
 
-    private static Optional<String> reasonOfOne(List<String> log) {
+    private static Optional<String> reasonOfStart(List<String> log) {
         return log.stream()
                 .filter(line -> FATAL.matcher(line).find())
                 .findFirst()
-                .or(() -> lastWords(log))
+                .or(() -> lastLineBeforeExit(log))
                 .map(JournalExplainer::text);
     }
 
-    /** Plain text, as 3.4 logs it, marks no line as the fatal one: but nothing follows it. */
-    private static Optional<String> lastWords(List<String> log) {
+    /**
+     * The plain-text log of 3.4 marks no line as fatal, so this takes the last line before the
+     * process exited.
+     */
+    private static Optional<String> lastLineBeforeExit(List<String> log) {
         for (int i = 1; i < log.size(); i++) {
-            if (ENDED.matcher(log.get(i)).find()) {
+            if (EXITED.matcher(log.get(i)).find()) {
                 return Optional.of(log.get(i - 1)).filter(line -> !line.startsWith("{"));
             }
         }
@@ -150,9 +157,10 @@ public final class JournalExplainer {
             return line.strip();
         }
         Matcher error = ERROR.matcher(line);
-        String said = error.find() ? message.group(1) + ": " + error.group(1) : message.group(1);
+        String reported =
+                error.find() ? message.group(1) + ": " + error.group(1) : message.group(1);
         Matcher versions = VERSIONS.matcher(line);
-        return ESCAPED.matcher(said).replaceAll("$1")
+        return ESCAPED.matcher(reported).replaceAll("$1")
                 + (versions.find()
                         ? " (etcd %s in a cluster of %s)"
                                 .formatted(versions.group(1), versions.group(2))

@@ -6,20 +6,20 @@ import java.net.UnknownHostException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** An address at which a process takes connections, as the kernel tells it. */
+/** An address on which a process listens, as reported by the kernel. */
 record ListeningSocket(InetAddress address, int port) {
     private static final int WORD = 4;
 
     /**
-     * Reads {@code 0B011EAC:094B}, as {@code /proc/net/tcp} has it: each four bytes of the address
-     * are one number of the machine's, and those that run etcd begin with the lowest byte.
+     * Parses an address such as {@code 0B011EAC:094B} from {@code /proc/net/tcp}. Each 32-bit word
+     * is in host byte order, which is assumed to be little-endian.
      */
     static ListeningSocket parse(String text) {
         String[] part = text.split(":", 2);
-        byte[] told = HexFormat.of().parseHex(part[0]);
-        byte[] address = new byte[told.length];
-        for (int i = 0; i < told.length; i++) {
-            address[i] = told[i - i % WORD + WORD - 1 - i % WORD];
+        byte[] bytes = HexFormat.of().parseHex(part[0]);
+        byte[] address = new byte[bytes.length];
+        for (int i = 0; i < bytes.length; i++) {
+            address[i] = bytes[i - i % WORD + WORD - 1 - i % WORD];
         }
         try {
             return new ListeningSocket(
@@ -30,11 +30,11 @@ record ListeningSocket(InetAddress address, int port) {
     }
 
     /**
-     * The addresses that serve clients, of a member whose configuration file may say otherwise by
-     * now.
+     * Returns the client addresses of a member whose configuration file may have changed since it
+     * started.
      *
-     * @param written for clients, in the file
-     * @param others what the file has for other members and for metrics
+     * @param written the client URLs in the file
+     * @param others the peer and metrics URLs in the file
      */
     static List<Endpoint.Url> forClients(
             List<ListeningSocket> all, List<Endpoint.Url> written, List<Endpoint.Url> others) {
@@ -43,12 +43,12 @@ record ListeningSocket(InetAddress address, int port) {
         if (!same.isEmpty()) {
             return same;
         }
-        List<Endpoint.Url> left =
+        List<Endpoint.Url> remaining =
                 all.stream()
                         .filter(l -> others.stream().noneMatch(o -> o.port() == l.port()))
                         .map(ListeningSocket::url)
                         .toList();
-        return left.isEmpty() ? written : left;
+        return remaining.isEmpty() ? written : remaining;
     }
 
     private boolean isAt(Endpoint.Url url) {
@@ -58,7 +58,7 @@ record ListeningSocket(InetAddress address, int port) {
         try {
             return InetAddress.ofLiteral(url.host()).equals(address);
         } catch (IllegalArgumentException name) {
-            return true; // what it stands for on that host is not known here
+            return true; // a host name, which cannot be resolved locally
         }
     }
 

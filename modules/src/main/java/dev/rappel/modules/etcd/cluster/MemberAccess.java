@@ -16,19 +16,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The settings with which a member is reached. Every module that speaks to members takes these
- * arguments; where it speaks to all of a cluster, {@link MemberAccessByHost} gives those of each
- * host.
+ * The settings for connecting to a member. Every module that talks to members takes these
+ * arguments; {@link MemberAccessByHost} resolves them for each host of a cluster.
  *
- * @param unit the systemd unit of each member
- * @param endpoint where each member answers on its own host; empty to read it from the member's own
+ * @param unit the member's systemd unit
+ * @param endpoint the client URL as seen from the member's host; empty to read it from the member's
  *     configuration
- * @param cacert the file, on this machine, with the authority to trust; empty for the one that the
- *     member itself names
- * @param cert the client's certificate, on this machine; empty to use the member's own
- * @param key the client's key, on this machine
- * @param user whom to be for etcd; empty where authentication is off
- * @param password of {@code user}
+ * @param cacert a local CA file; empty to use the member's
+ * @param cert a local client certificate; empty to use the member's
+ * @param key the local key file of {@code cert}
+ * @param user the etcd user; empty if authentication is disabled
+ * @param password the password of {@code user}
  */
 public record MemberAccess(
         @Doc("The systemd unit of the member.")
@@ -37,20 +35,17 @@ public record MemberAccess(
                 @ExampleValue("etcd-main")
                 String unit,
         @Doc(
-                        "Where each member answers on its own host; read from the member's"
-                                + " configuration where it is not given.")
+                        "The member's client URL as seen from its own host. Read from the member's configuration by default.")
                 @DefaultFromVariable("etcd_endpoint")
                 @ExampleValue("https://127.0.0.1:2379")
                 Optional<String> endpoint,
         @Doc(
-                        "The authority of the members' certificates, a file on the machine that runs"
-                                + " rappel; else the one in the member's configuration.")
+                        "The CA file for the members' certificates, on the machine that runs rappel. Defaults to the CA in the member's configuration.")
                 @DefaultFromVariable("etcd_client_cacert")
                 @ExampleValue("/etc/ssl/etcd/ca.pem")
                 Optional<Path> cacert,
         @Doc(
-                        "The client's certificate, a file on the machine that runs rappel; else the"
-                                + " member's own.")
+                        "The client certificate file, on the machine that runs rappel. Defaults to the member's own certificate.")
                 @DefaultFromVariable("etcd_client_cert")
                 @ExampleValue("/etc/ssl/etcd/client.pem")
                 Optional<Path> cert,
@@ -58,17 +53,17 @@ public record MemberAccess(
                 @DefaultFromVariable("etcd_client_key")
                 @ExampleValue("/etc/ssl/etcd/client-key.pem")
                 Optional<Path> key,
-        @Doc("A user of etcd's with the role root; needed where authentication is on.")
+        @Doc("An etcd user with the root role. Required if authentication is enabled.")
                 @DefaultFromVariable("etcd_auth_user")
                 @ExampleValue("root")
                 Optional<String> user,
         @Doc("The password of `user`.") @DefaultFromVariable("etcd_auth_password")
                 Optional<Value.Secret> password)
         implements MemberAccessByHost, ServiceClient {
-    /** The variable that names the unit, for modules that need no more than that. */
+    /** The variable that names the unit, for modules that need only the unit. */
     public static final String UNIT_VARIABLE = "etcd_unit";
 
-    /** Everything from the members' own configuration. */
+    /** The defaults, which read everything from the member's configuration. */
     public static final MemberAccess OF_MEMBERS =
             new MemberAccess(
                     "etcd",
@@ -84,25 +79,25 @@ public record MemberAccess(
             throw new IllegalArgumentException("`unit` is empty");
         }
         if (cert.isPresent() != key.isPresent()) {
-            throw new IllegalArgumentException("`cert` and `key` belong together");
+            throw new IllegalArgumentException("`cert` and `key` must be given together");
         }
         if (password.isPresent() && user.isEmpty()) {
-            throw new IllegalArgumentException("`password` needs `user`");
+            throw new IllegalArgumentException("`password` requires `user`");
         }
     }
 
-    /** The same for every host. */
+    /** Returns these settings for any host. */
     @Override
     public MemberAccess of(HostAccess host) {
         return this;
     }
 
-    /** The same at the address that the member's own configuration has. */
+    /** Returns a copy that reads the endpoint from the member's configuration. */
     public MemberAccess atItsOwn() {
         return new MemberAccess(unit, Optional.empty(), cacert, cert, key, user, password);
     }
 
-    /** The user for etcd; empty where authentication is off. */
+    /** Returns the etcd credentials; empty if no user is set. */
     public Optional<EtcdCredentials> credentials() {
         return user.map(name ->
                 new EtcdCredentials(

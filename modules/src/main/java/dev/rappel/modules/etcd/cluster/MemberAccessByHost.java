@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The access to each member of a cluster: hosts may have variables of their own for it. */
+/** Provides the connection settings of each member, which host variables may override. */
 @FunctionalInterface
 public interface MemberAccessByHost {
     MemberAccess of(HostAccess host);
 
     /**
-     * The access that a task has on each host, worked out once.
+     * Resolves and caches a task's connection settings for each host.
      *
-     * @param access what says it among the task's arguments
+     * @param access extracts the settings from the task's arguments
      */
     static <A extends Record> MemberAccessByHost of(
             ModuleCall<A> call, Function<A, MemberAccess> access) {
-        Map<String, MemberAccess> known = new ConcurrentHashMap<>();
-        return host -> known.computeIfAbsent(host.name(), name -> access.apply(call.on(name)));
+        Map<String, MemberAccess> cache = new ConcurrentHashMap<>();
+        return host -> cache.computeIfAbsent(host.name(), name -> access.apply(call.on(name)));
     }
 }

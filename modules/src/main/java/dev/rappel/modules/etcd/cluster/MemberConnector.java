@@ -12,28 +12,31 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The way to the member on a host, as far as it is given, and the rest as the member has it. */
+/**
+ * Connects to the member on a host, taking any settings that were not given from the member's
+ * configuration.
+ */
 public final class MemberConnector {
     private MemberConnector() {}
 
     /**
-     * The way to the member on this host, which is kept for whoever asks next, because opening one
-     * costs more than most questions. A member that was started anew is gone to anew.
+     * Returns a client for the member on this host. The connection is cached, because opening one
+     * costs more than most requests, and is replaced when the member restarts.
      */
     public static EtcdClient open(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
         if (access.user().isPresent()) {
-            return own(host, access); // a token gets old
+            return own(host, access); // not cached: auth tokens expire
         }
-        Optional<EtcdClient> standing =
+        Optional<EtcdClient> cached =
                 host.connectionCache().find(access, EtcdClient.class).filter(EtcdClient::stands);
-        if (standing.isPresent()) {
-            return standing.get().lent();
+        if (cached.isPresent()) {
+            return cached.get().lent();
         }
         RunningMemberOptions running = running(host, access);
         if (running.equals(RunningMemberOptions.NONE)) {
-            return own(host, access); // nothing would tell that it was started anew
+            return own(host, access); // not cached: a restart would go undetected
         }
         return host.connectionCache()
                 .get(
@@ -47,7 +50,7 @@ public final class MemberConnector {
                 .lent();
     }
 
-    /** Connects to the member on this host for the caller alone, who closes it. */
+    /** Opens an uncached connection to the member on this host. The caller must close it. */
     public static EtcdClient own(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
@@ -58,11 +61,12 @@ public final class MemberConnector {
             if (user.isEmpty() || !refused.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
                 throw refused;
             }
-            return connect(host, access, letInElsewhere(host, connections, user.get(), refused));
+            return connect(
+                    host, access, authenticateAtVoter(host, connections, user.get(), refused));
         }
     }
 
-    /** Connects from a member's host to another member, with the first one's certificates. */
+    /** Connects from one member's host to another member, using the first member's certificates. */
     static EtcdClient remote(HostAccess via, MemberAccess access, String clientUrl)
             throws Failure, InterruptedException {
         Endpoint.Url url = Endpoint.Url.parse(clientUrl);
@@ -84,10 +88,10 @@ public final class MemberConnector {
     }
 
     /**
-     * A learner lets nobody in, but knows whom a member with a vote has let in; empty where
-     * authentication is off, and nobody needs it.
+     * Obtains a token from a voter, because a learner cannot authenticate users but accepts tokens.
+     * Returns empty if authentication is disabled.
      */
-    private static Optional<EtcdCredentials> letInElsewhere(
+    private static Optional<EtcdCredentials> authenticateAtVoter(
             HostAccess learner,
             MemberAccessByHost connections,
             EtcdCredentials user,
@@ -99,20 +103,20 @@ public final class MemberConnector {
                         .map(token ->
                                 new EtcdCredentials(
                                         user.user(), user.password(), Optional.of(token)));
-            } catch (Failure away) {
-                // The next one may do.
+            } catch (Failure ignored) {
+                // Try the next member.
             }
         }
         throw refused;
     }
 
-    /** The folder of the member's data. */
+    /** Returns the member's data directory. */
     public static String dataDir(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         return RunningMemberOptions.of(host, connections.of(host).unit()).dataDir();
     }
 
-    /** The options of the running member, where not all settings are given. */
+    /** Reads the running member's options, unless all connection settings were given. */
     private static RunningMemberOptions running(HostAccess host, MemberAccess access)
             throws Failure, InterruptedException {
         boolean complete =
@@ -128,7 +132,7 @@ public final class MemberConnector {
         Place place =
                 access.endpoint().isPresent()
                         ? given(Endpoint.Url.parse(access.endpoint().get()))
-                        : asSpoken(host, running, advertised(running));
+                        : detectTls(host, running, advertised(running));
         Optional<Place> web = web(running, place.name());
         boolean tls = place.url().tls() || (web.isPresent() && web.get().url().tls());
         Optional<ClientCertificates> certificates =
@@ -141,9 +145,9 @@ public final class MemberConnector {
     }
 
     /**
-     * The address to ask a member at.
+     * The address at which to reach a member.
      *
-     * @param name what its certificate must be for
+     * @param name the name that its certificate must be valid for
      */
     record Place(Endpoint.Url url, String name) {}
 
@@ -162,8 +166,8 @@ public final class MemberConnector {
     }
 
     /**
-     * The name by which a member is asked without TLS: one with a {@code host-whitelist} answers to
-     * no other (server/embed/serve.go, accessController; {@code *} stands for all).
+     * Returns the Host name for plaintext requests. A member with a {@code host-whitelist} rejects
+     * unlisted names; {@code *} allows all (server/embed/serve.go, accessController).
      */
     static String listedName(RunningMemberOptions running, String name) {
         List<String> listed =
@@ -177,10 +181,8 @@ public final class MemberConnector {
                 : listed.getFirst();
     }
 
-    /**
-     * Whether it wants TLS is the member's own to say, once its configuration file may be wrong.
-     */
-    private static Place asSpoken(HostAccess host, RunningMemberOptions running, Place place)
+    /** Probes the member for TLS if its configuration file has changed since it started. */
+    private static Place detectTls(HostAccess host, RunningMemberOptions running, Place place)
             throws InterruptedException {
         if (running.listening().isEmpty()) {
             return place;
@@ -195,27 +197,27 @@ public final class MemberConnector {
     }
 
     /**
-     * The member's certificate is for the address that it advertises; where it does not listen just
-     * there, as behind a load balancer, we go to where it listens and still ask for that name.
+     * Returns a listen address to connect to, with the advertised name to verify. The two differ
+     * behind a load balancer, for example.
      */
     static Place advertised(RunningMemberOptions running) throws Failure {
-        List<Endpoint.Url> listened = listened(running);
+        List<Endpoint.Url> listenUrls = listenUrls(running);
         List<Endpoint.Url> advertised = urls(running, "advertise-client-urls");
-        Endpoint.Url name = advertised.isEmpty() ? listened.getFirst() : advertised.getFirst();
+        Endpoint.Url name = advertised.isEmpty() ? listenUrls.getFirst() : advertised.getFirst();
         Endpoint.Url url =
-                listened.stream()
+                listenUrls.stream()
                         .filter(u -> u.host().equals(name.host()) && u.port() == name.port())
                         .findFirst()
-                        .or(() -> listened.stream().filter(u -> isAny(u.host())).findFirst())
+                        .or(() -> listenUrls.stream().filter(u -> isWildcard(u.host())).findFirst())
                         .map(MemberConnector::near)
-                        .orElseGet(listened::getFirst);
-        return new Place(url, isAny(name.host()) ? url.host() : name.host());
+                        .orElseGet(listenUrls::getFirst);
+        return new Place(url, isWildcard(name.host()) ? url.host() : name.host());
     }
 
-    private static List<Endpoint.Url> listened(RunningMemberOptions running) throws Failure {
-        List<Endpoint.Url> written = urls(running, "listen-client-urls");
+    private static List<Endpoint.Url> listenUrls(RunningMemberOptions running) throws Failure {
+        List<Endpoint.Url> configured = urls(running, "listen-client-urls");
         if (running.listening().isEmpty()) {
-            return written;
+            return configured;
         }
         List<Endpoint.Url> others = new ArrayList<>();
         for (String option : List.of("listen-peer-urls", "listen-metrics-urls")) {
@@ -223,10 +225,13 @@ public final class MemberConnector {
                 others.addAll(urls(running, option));
             }
         }
-        return ListeningSocket.forClients(running.listening(), written, others);
+        return ListeningSocket.forClients(running.listening(), configured, others);
     }
 
-    /** A member that is told where to speak HTTP speaks nothing but gRPC at its other addresses. */
+    /**
+     * Returns the separate HTTP address, if any. A member that has one serves only gRPC on its
+     * other client addresses.
+     */
     static Optional<Place> web(RunningMemberOptions running, String name) throws Failure {
         String option = "listen-client-http-urls";
         return running.option(option).isEmpty()
@@ -234,27 +239,27 @@ public final class MemberConnector {
                 : Optional.of(new Place(near(urls(running, option).getFirst()), name));
     }
 
-    /** An address to go to, where it listens on all. */
+    /** Replaces a wildcard address with the loopback address. */
     private static Endpoint.Url near(Endpoint.Url url) {
-        return isAny(url.host()) ? new Endpoint.Url(url.tls(), "127.0.0.1", url.port()) : url;
+        return isWildcard(url.host()) ? new Endpoint.Url(url.tls(), "127.0.0.1", url.port()) : url;
     }
 
-    private static boolean isAny(String host) {
+    private static boolean isWildcard(String host) {
         return host.equals("0.0.0.0") || host.equals("::");
     }
 
     private static List<Endpoint.Url> urls(RunningMemberOptions running, String option)
             throws Failure {
         List<Endpoint.Url> urls = new ArrayList<>();
-        String written = running.option(option).orElse("http://localhost:" + Endpoint.PORT);
-        for (String url : Arrays.asList(written.split(",", -1))) {
+        String configured = running.option(option).orElse("http://localhost:" + Endpoint.PORT);
+        for (String url : Arrays.asList(configured.split(",", -1))) {
             if (url.strip().startsWith("http")) {
                 urls.add(Endpoint.Url.parse(url));
             }
         }
         if (urls.isEmpty()) {
-            throw Failure.of(Failure.Kind.REFUSED, "the member listens on no address")
-                    .why(option + " is " + written)
+            throw Failure.of(Failure.Kind.REFUSED, "the member has no HTTP or HTTPS listen address")
+                    .why(option + " is " + configured)
                     .help("set etcd_endpoint");
         }
         return urls;

@@ -9,32 +9,32 @@ import dev.rappel.modules.etcd.rpc.RpcReason;
 public enum MemberReason implements Failure.Reason {
     /** systemd reports that the member's unit has no process. */
     NOT_RUNNING,
-    /** There is no such unit and no static pod; etcd may run there in another way. */
+    /** Neither the unit nor a static pod exists; etcd may be started some other way. */
     UNIT_NOT_FOUND,
     /** The unit runs, but none of its processes is recognizably etcd. */
     PROCESS_NOT_FOUND,
     /**
-     * The login user may not read the member's process; it takes {@code become} or {@code
-     * etcd_endpoint}.
+     * The login user may not inspect the member's process; {@code become} or {@code etcd_endpoint}
+     * is required.
      */
     NO_PERMISSION,
-    /** Its certificates or ours are missing, expired or not trusted. */
+    /** The member's or the client's certificate is missing, expired or untrusted. */
     TLS,
-    /** Authentication is on, and the user is missing, wrong or lacks the permission. */
+    /** Authentication is enabled, and the credentials are missing, wrong or lack permission. */
     LOGIN_NEEDED,
     /** There is no SSH connection to its host. */
     HOST_UNREACHABLE,
     /** Nothing listens at the address, or a firewall rejects the connection. */
     CONNECTION_REFUSED,
-    /** The connection was accepted and then ended. */
+    /** The connection was accepted and then closed. */
     CONNECTION_CLOSED,
     /** The connection was accepted, but the member did not answer in time. */
     TIMEOUT,
-    /** The member answered that it has no leader, or that the quorum did not answer it in time. */
+    /** The member reported that it has no leader or timed out waiting for the quorum. */
     NO_LEADER,
     /** The member is a learner, which does not serve this call. */
     LEARNER,
-    /** Anything else. Says nothing about the member or its cluster. */
+    /** Any other failure. Implies nothing about the member or its cluster. */
     UNKNOWN;
 
     public static MemberReason of(Failure failure) {

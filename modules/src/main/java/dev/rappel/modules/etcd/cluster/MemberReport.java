@@ -6,18 +6,18 @@ import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** One host of a cluster and what its member answered. */
+/** The result of querying the member on one host. */
 public sealed interface MemberReport {
     /** The host's name in the inventory. */
     String host();
 
     /**
-     * A member that answered.
+     * A member that responded.
      *
      * @param clusterVersion such as {@code 3.6.0}
-     * @param members the cluster's members as this one knows them; empty when it could not tell
-     * @param readTrouble why a read through it failed, a linearizable one where it is no learner;
-     *     empty when it was answered
+     * @param members the member list that it reported; empty if unavailable
+     * @param readTrouble why a test read failed (linearizable, except on a learner); empty if it
+     *     succeeded
      */
     record Answered(
             String host,
@@ -32,12 +32,12 @@ public sealed interface MemberReport {
             alarms = List.copyOf(alarms);
         }
 
-        /** The same with another word of itself. */
+        /** Returns a copy with a different status. */
         public Answered with(MemberStatus other) {
             return new Answered(host, other, clusterVersion, members, alarms, readTrouble);
         }
 
-        /** Whether it does all that a member is for. */
+        /** Whether the member has a leader and serves reads. */
         public boolean well() {
             return readTrouble.isEmpty() && status.leader() != 0;
         }
@@ -47,6 +47,6 @@ public sealed interface MemberReport {
     record Silent(String host, MemberReason reason, String why, String help)
             implements MemberReport {}
 
-    /** A read that failed through a member that did report its status. */
+    /** A failed read on a member that did report its status. */
     record ReadFailure(MemberReason reason, String why) {}
 }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds an etcd on the host outside the unit that was named.
+ * The etcd instances on a host that run outside the configured unit.
  *
- * @param units names of units, without {@code .service}
- * @param users numbers of users in whose own systemd one runs
- * @param container whether one runs in a container
- * @param managed the distribution of Kubernetes that runs it as a part of itself; empty for none
- * @param servers the addresses at which the host's API server finds its etcd; empty for none
+ * @param units unit names, without {@code .service}
+ * @param users the UIDs of users whose systemd user instance runs etcd
+ * @param container whether etcd runs in a container
+ * @param managed the Kubernetes distribution that embeds etcd, if any
+ * @param servers the etcd URLs of the host's API server, if any
  */
 public record OtherEtcdInstances(
         List<String> units,
@@ -27,7 +27,7 @@ public record OtherEtcdInstances(
         users = List.copyOf(users);
     }
 
-    /** Reads what {@code etcd_elsewhere} of {@link EtcdProcessScript#SCRIPT} says. */
+    /** Parses the output of {@code etcd_elsewhere} in {@link EtcdProcessScript#SCRIPT}. */
     public static OtherEtcdInstances parse(String out) {
         return new OtherEtcdInstances(
                 after(out, UNIT).toList(),
@@ -37,54 +37,50 @@ public record OtherEtcdInstances(
                 after(out, "servers ").findFirst());
     }
 
-    private static Stream<String> after(String out, String word) {
+    private static Stream<String> after(String out, String prefix) {
         return out.lines()
-                .filter(line -> line.startsWith(word))
-                .map(line -> line.substring(word.length()))
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
                 .distinct();
     }
 
     /**
-     * The reason why the member is not found.
+     * Explains why the member was not found.
      *
-     * @param unit the one that was named
-     * @param runs whether there is such a unit, and it runs
+     * @param unit the configured unit
+     * @param runs whether that unit exists and is running
      */
     public String why(String unit, boolean runs) {
         String named =
-                runs
-                        ? unit + " runs, and no etcd is among its processes"
-                        : "there is no unit " + unit;
+                runs ? unit + " is running but has no etcd process" : "there is no unit " + unit;
         if (managed.isPresent()) {
-            return named + "; " + managed.get() + " runs etcd there as a part of itself";
+            return named + "; " + managed.get() + " runs an embedded etcd there";
         } else if (!units.isEmpty()) {
             return named + "; etcd runs there as " + String.join(" and as ", units);
         } else if (container) {
-            return named + "; etcd runs in a container there, which is not handled";
+            return named + "; etcd runs in a container there, which is not supported";
         } else if (!users.isEmpty()) {
             return named
-                    + "; etcd runs under the own systemd of user "
+                    + "; etcd runs under the systemd user instance of user "
                     + users.getFirst()
-                    + " there, which is not handled";
+                    + " there, which is not supported";
         }
-        return servers.map(urls -> named + "; the etcd of its API server is at " + urls)
+        return servers.map(urls -> named + "; the host's API server uses the etcd at " + urls)
                 .orElse(named);
     }
 
-    /** The remedy; where its unit is known, the words to type. */
+    /** Returns the remedy, including the option to pass if the unit is known. */
     public String help() {
         if (managed.isPresent()) {
-            return "upgrade or restore " + managed.get() + " itself: it brings etcd along";
+            return "upgrade or restore " + managed.get() + " itself: it manages its own etcd";
         } else if (servers.isPresent()) {
-            return "put the hosts that are there into the group, and leave this one out";
+            return "put the hosts at those addresses in the group, and remove this one";
         } else if (!units.isEmpty()) {
             return "name its unit: -e etcd_unit=" + String.join(" or -e etcd_unit=", units);
         } else if (container) {
-            return "change it with what runs the container; its health is told from here with"
-                    + " etcd_endpoint, and with TLS etcd_client_cacert, etcd_client_cert and"
-                    + " etcd_client_key";
+            return "change it with the tool that manages the container; to check its health, set etcd_endpoint and, for TLS, etcd_client_cacert, etcd_client_cert and etcd_client_key";
         } else if (!users.isEmpty()) {
-            return "let a unit of the host's own systemd start it";
+            return "start it from a system unit instead";
         }
         return "set etcd_unit to the unit that starts etcd itself, or set etcd_endpoint";
     }

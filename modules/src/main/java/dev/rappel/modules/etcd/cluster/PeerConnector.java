@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Connects from a host to other members with the certificates of its own, which may be stopped. */
+/**
+ * Connects from a host to other members using the certificates of the host's own member, which may
+ * be stopped.
+ */
 public final class PeerConnector {
     private static final List<String> TLS_OPTIONS =
             List.of(
@@ -24,7 +27,9 @@ public final class PeerConnector {
     private PeerConnector() {}
 
     /**
-     * @param configured the options in the configuration of the host's member, by name
+     * Connects to the member at {@code url}.
+     *
+     * @param configured looks up an option of the host's member by name
      */
     public static EtcdClient open(
             HostAccess via,

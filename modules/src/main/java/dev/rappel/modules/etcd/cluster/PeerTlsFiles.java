@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The files with which a running member calls its peers.
+ * The TLS files that a running member uses to connect to its peers.
  *
  * @param trustedCa empty if the member has none, as with {@code peer-auto-tls}
  */

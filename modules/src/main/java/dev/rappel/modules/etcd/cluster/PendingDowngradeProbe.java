@@ -9,72 +9,74 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Finds a downgrade that is enabled on a cluster of 3.5, whose members do not tell it. They end
- * once the cluster's version falls, and one that was stopped meanwhile does not start again, not
- * even after the downgrade was called off.
+ * Detects an enabled downgrade on a 3.5 cluster, whose members do not report it. Such members exit
+ * once the cluster version is lowered, and one that was stopped in the meantime fails to start even
+ * after the downgrade is cancelled.
  */
 public final class PendingDowngradeProbe {
-    /** The number of times that members are asked until one gives a clear answer. */
+    /** The maximum number of attempts to get a definite answer. */
     public static final int TRIES = 5;
 
     /** Help for a pending downgrade; etcdctl 3.5 has no such command. */
     public static final String CALL_OFF =
-            "call it off: etcdctl downgrade cancel, with an etcdctl of 3.6 or later; it reports"
-                    + " a timeout and does it all the same";
+            "cancel it with etcdctl 3.6 or later: etcdctl downgrade cancel; the command reports a timeout but succeeds";
 
-    private static final MinorVersion QUIET = new MinorVersion(3, 5);
+    private static final MinorVersion V3_5 = new MinorVersion(3, 5);
 
-    /** Members answer nothing while they elect a leader, which takes a second or two. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** Members do not respond during an election, which takes a second or two. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private PendingDowngradeProbe() {}
 
     /**
-     * Whether a downgrade is enabled that no member tells of. Only a clear answer counts; any other
-     * is asked for again, of the next member.
+     * Checks for an enabled downgrade that no member reports, retrying on the next member until the
+     * answer is definite.
      */
     public static DowngradeStatus pending(
-            HostAccess host, MemberAccessByHost connections, ClusterState seen)
+            HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws InterruptedException {
-        if (!isQuiet(seen)) {
+        if (!hidesDowngrade(state)) {
             return DowngradeStatus.OFF;
         }
-        List<HostAccess> speakers =
-                seen.voters(host.partitionHosts()).stream()
-                        .filter(h -> seen.on(h.name()).filter(m -> compare(m) == 0).isPresent())
+        List<HostAccess> voters =
+                state.voters(host.partitionHosts()).stream()
+                        .filter(h -> state.on(h.name()).filter(m -> compare(m) == 0).isPresent())
                         .toList();
-        for (int i = 0; i < TRIES && !speakers.isEmpty(); i++) {
+        for (int i = 0; i < TRIES && !voters.isEmpty(); i++) {
             if (i > 0) {
-                host.pause(PAUSE);
+                host.pause(RETRY_DELAY);
             }
-            HostAccess speaker = speakers.get(i % speakers.size());
-            try (EtcdClient rpc = MemberConnector.open(speaker, connections)) {
-                DowngradeStatus answer = rpc.pendingDowngrade(below(rpc.clusterVersion()));
+            HostAccess voter = voters.get(i % voters.size());
+            try (EtcdClient rpc = MemberConnector.open(voter, connections)) {
+                DowngradeStatus answer = rpc.pendingDowngrade(previousMinor(rpc.clusterVersion()));
                 if (answer != DowngradeStatus.UNKNOWN) {
                     return answer;
                 }
-            } catch (Failure away) {
-                // The next one may know.
+            } catch (Failure ignored) {
+                // Try the next member.
             }
         }
         return DowngradeStatus.UNKNOWN;
     }
 
-    /** The only target that etcd looks further at. */
-    private static String below(String clusterVersion) {
-        MinorVersion now = MinorVersion.parse(clusterVersion).orElse(QUIET);
+    /**
+     * Returns the previous minor version, the only downgrade target that passes etcd's first
+     * validation.
+     */
+    private static String previousMinor(String clusterVersion) {
+        MinorVersion now = MinorVersion.parse(clusterVersion).orElse(V3_5);
         return new MinorVersion(now.major(), now.minor() - 1).toString();
     }
 
-    /** Whether there are members of 3.5, and none of a later version that would tell. */
-    private static boolean isQuiet(ClusterState seen) {
-        return seen.answered().stream().anyMatch(m -> compare(m) == 0)
-                && seen.answered().stream().noneMatch(m -> compare(m) > 0);
+    /**
+     * Whether some members run 3.5 and none runs a later version, which would report the downgrade.
+     */
+    private static boolean hidesDowngrade(ClusterState state) {
+        return state.answered().stream().anyMatch(m -> compare(m) == 0)
+                && state.answered().stream().noneMatch(m -> compare(m) > 0);
     }
 
     private static int compare(MemberReport.Answered member) {
-        return MinorVersion.parse(member.status().version())
-                .map(m -> m.compareTo(QUIET))
-                .orElse(-1);
+        return MinorVersion.parse(member.status().version()).map(m -> m.compareTo(V3_5)).orElse(-1);
     }
 }

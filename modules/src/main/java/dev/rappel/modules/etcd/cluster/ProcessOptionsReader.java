@@ -6,26 +6,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The options that a process of etcd's was started with, whatever stood between it and its unit.
- */
+/** Reads the effective options of an etcd process from its command line and environment. */
 public final class ProcessOptionsReader {
-    /** The words that Go takes for true (strconv.ParseBool). */
+    /** The strings that Go parses as true (strconv.ParseBool). */
     private static final Set<String> TRUE = Set.of("true", "True", "TRUE", "t", "T", "1");
 
     private ProcessOptionsReader() {}
 
-    /** Whether this value of an option that is on or off means on. */
+    /** Whether the value of a boolean option means true. */
     public static boolean isOn(String value) {
         return TRUE.contains(value);
     }
 
     /**
-     * Reads them.
+     * Parses the options.
      *
-     * @param command its command line, the program first
-     * @param environment its variables, {@code NAME=value}
-     * @return by their names as flags, without dashes
+     * @param command the command line, starting with the binary
+     * @param environment the variables, as {@code NAME=value}
+     * @return the values by flag name, without leading dashes
      */
     public static Map<String, String> of(List<String> command, List<String> environment) {
         Map<String, String> options = new HashMap<>();
@@ -44,18 +42,18 @@ public final class ProcessOptionsReader {
     }
 
     /** Reads flags as Go does: {@code -f v}, {@code --f v}, {@code --f=v}, and bare bools. */
-    private static void flags(List<String> words, Map<String, String> into) {
-        for (int i = 1; i < words.size(); i++) {
-            String word = words.get(i);
-            if (!word.startsWith("-")) {
+    private static void flags(List<String> args, Map<String, String> into) {
+        for (int i = 1; i < args.size(); i++) {
+            String arg = args.get(i);
+            if (!arg.startsWith("-")) {
                 continue;
             }
-            String name = word.substring(word.startsWith("--") ? 2 : 1);
+            String name = arg.substring(arg.startsWith("--") ? 2 : 1);
             int equals = name.indexOf('=');
             if (equals >= 0) {
                 into.put(name.substring(0, equals), name.substring(equals + 1));
-            } else if (i + 1 < words.size() && !words.get(i + 1).startsWith("-")) {
-                into.put(name, words.get(++i));
+            } else if (i + 1 < args.size() && !args.get(i + 1).startsWith("-")) {
+                into.put(name, args.get(++i));
             } else {
                 into.put(name, "true");
             }

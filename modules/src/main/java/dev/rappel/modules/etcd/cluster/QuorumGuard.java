@@ -13,30 +13,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says whether a cluster can spare a member right now: with it gone the others must be a quorum,
- * all of them must be well, none of them must be waiting for this one to lead it, and nobody's data
- * must be damaged.
+ * Decides whether a member can be stopped now. The remaining voters must form a quorum and all be
+ * healthy, the member must not be the leader, and no member may have corrupt data.
  */
 public final class QuorumGuard {
     private QuorumGuard() {}
 
-    /** Looks at the live cluster, then judges. */
+    /** Queries the cluster and applies {@link #judge}. */
     public static GuardVerdict verdict(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         return judge(ClusterQuery.at(host, connections), host.name());
     }
 
     /**
-     * The same to take a change back: one that leads or has unwell ones beside it still goes, as
-     * long as the rest are a quorum, and so does any where nobody is served anyway. A member that
-     * serves no client may still have the vote by which another one does.
+     * The relaxed check for a rollback. A member may be stopped even if it is the leader or has
+     * unhealthy peers, provided that the rest form a quorum or the cluster is already unavailable.
+     * A member that serves no clients may still cast a vote that the quorum needs.
      */
     public static GuardVerdict back(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         return judgeBack(ClusterSurvey.beyondPlay(host, connections), host.name());
     }
 
-    /** The same for a known state; pure. */
+    /** Applies the rollback check to a given state. */
     static GuardVerdict judgeBack(ClusterState state, String host) {
         GuardVerdict verdict = judge(state, host);
         boolean served = state.answered().stream().anyMatch(MemberReport.Answered::well);
@@ -45,103 +44,109 @@ public final class QuorumGuard {
                 : new GuardVerdict.Allowed(verdict.seen());
     }
 
-    /** Whether the member of this host may be stopped; pure. */
+    /** Decides from a given state whether this host's member may be stopped. */
     public static GuardVerdict judge(ClusterState state, String host) {
-        GuardVerdict verdict = spared(state, host);
+        GuardVerdict verdict = judgeQuorum(state, host);
         return isToHandOver(state, host)
                 ? new GuardVerdict.Denied(
                         GuardVerdict.Reason.LEADER,
-                        host + " leads the cluster",
+                        host + " is the leader",
                         "leadership keeps returning to it; wait until elections stop, then run"
                                 + " again",
                         verdict.seen())
                 : verdict;
     }
 
-    /** Whether nothing but that it leads keeps the member of this host from being stopped; pure. */
+    /** Whether leadership is the only reason that this host's member cannot be stopped. */
     public static boolean isToHandOver(ClusterState state, String host) {
-        return spared(state, host) instanceof GuardVerdict.Allowed
+        return judgeQuorum(state, host) instanceof GuardVerdict.Allowed
                 && state.voters().size() > 1
                 && state.on(host).filter(s -> s.status().leads()).isPresent();
     }
 
-    /** The same for one that does not lead. */
-    private static GuardVerdict spared(ClusterState state, String host) {
+    /** Like {@link #judge}, but ignores leadership. */
+    private static GuardVerdict judgeQuorum(ClusterState state, String host) {
         List<ListedMember> voters = state.voters();
         Optional<MemberReport.Answered> self = state.on(host);
         int needed = voters.size() / 2 + 1;
-        List<String> well = new ArrayList<>();
-        List<String> unwell = new ArrayList<>();
+        List<String> healthy = new ArrayList<>();
+        List<String> unhealthy = new ArrayList<>();
         for (ListedMember voter : voters) {
             Optional<MemberReport.Answered> seen = state.byId(voter.id());
             if (seen.filter(MemberReport.Answered::well).isPresent()) {
-                well.add(seen.get().host());
+                healthy.add(seen.get().host());
             } else if (seen.isEmpty() || !seen.get().host().equals(host)) {
-                unwell.add(seen.map(MemberReport::host).orElseGet(() -> voterName(state, voter)));
+                unhealthy.add(
+                        seen.map(MemberReport::host).orElseGet(() -> voterName(state, voter)));
             }
         }
-        Value.Fields values = values(state, voters.size(), needed, well, unwell);
+        Value.Fields values = values(state, voters.size(), needed, healthy, unhealthy);
         if (!state.isOneCluster()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.UNKNOWN_STATE,
-                    "the hosts of this play belong to several clusters, and which of them needs "
+                    "the hosts of this play belong to several clusters, and it is unknown which one "
                             + host
-                            + " cannot be told",
+                            + " belongs to",
                     ClusterProblem.help(ClusterHealthCheck.findings(state)),
                     values);
         }
         if (voters.isEmpty()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.UNKNOWN_STATE,
-                    "no member of the cluster can tell who its members are",
+                    "no member returned the member list",
                     state.silent().isEmpty()
                             ? "check whether the cluster has a leader"
                             : ClusterProblem.help(ClusterHealthCheck.findings(state)),
                     values);
         }
-        List<ClusterProblem> damage = ClusterHealthCheck.alarms(state, MemberAlarm::isCorrupt);
-        if (!damage.isEmpty()) {
+        List<ClusterProblem> corruption = ClusterHealthCheck.alarms(state, MemberAlarm::isCorrupt);
+        if (!corruption.isEmpty()) {
             return new GuardVerdict.Denied(
-                    ClusterProblem.seen(damage), ClusterProblem.help(damage), values);
+                    ClusterProblem.seen(corruption), ClusterProblem.help(corruption), values);
         }
         if (self.filter(s -> s.status().learner()).isPresent()
                 && voters.stream().noneMatch(v -> v.id() == self.get().status().id())) {
             return new GuardVerdict.Allowed(values); // a learner: the quorum does not need it
         }
         if (self.isEmpty()) {
-            unwell.remove(host); // it does not answer already: nothing is lost with it
+            unhealthy.remove(host); // already down, so stopping it costs nothing
         }
-        int left = (int) well.stream().filter(w -> !w.equals(host)).count();
+        int remaining = (int) healthy.stream().filter(w -> !w.equals(host)).count();
         if (voters.size() == 1 && self.isPresent()) {
-            return new GuardVerdict.Allowed(values); // its cluster is away for as long as it is
+            return new GuardVerdict.Allowed(
+                    values); // a single-member cluster cannot avoid downtime
         }
-        if (left < needed || !unwell.isEmpty()) {
+        if (remaining < needed || !unhealthy.isEmpty()) {
             return new GuardVerdict.Denied(
-                    unwell.isEmpty()
+                    unhealthy.isEmpty()
                             ? GuardVerdict.Reason.TOO_FEW_MEMBERS
                             : GuardVerdict.Reason.PEERS_UNHEALTHY,
                     "without "
                             + host
                             + " "
-                            + left
+                            + remaining
                             + " of "
                             + voters.size()
                             + " voters are left and "
                             + needed
                             + " are needed"
-                            + (unwell.isEmpty() ? "" : "; unhealthy: " + String.join(", ", unwell)),
-                    unwell.isEmpty()
-                            ? "a cluster of two cannot spare a member: add a third"
+                            + (unhealthy.isEmpty()
+                                    ? ""
+                                    : "; unhealthy: " + String.join(", ", unhealthy)),
+                    unhealthy.isEmpty()
+                            ? "a two-member cluster cannot lose a member: add a third"
                             : "bring "
-                                    + String.join(", ", unwell)
-                                    + " back first; a member that is lost for good counts until"
-                                    + " it is removed: etcd-replace-member.yml -e etcd_remove=NAME",
+                                    + String.join(", ", unhealthy)
+                                    + " back first; a permanently lost member counts until it is removed: etcd-replace-member.yml -e etcd_remove=NAME",
                     values);
         }
         return new GuardVerdict.Allowed(values);
     }
 
-    /** The host that does not answer where only one can be meant, else the member. */
+    /**
+     * Names an unresponsive voter by its host if that is unambiguous, otherwise by member name and
+     * ID.
+     */
     private static String voterName(ClusterState state, ListedMember voter) {
         return state.silent().stream()
                 .map(MemberReport.Silent::host)
@@ -151,12 +156,16 @@ public final class QuorumGuard {
     }
 
     private static Value.Fields values(
-            ClusterState state, int voters, int needed, List<String> well, List<String> unwell) {
+            ClusterState state,
+            int voters,
+            int needed,
+            List<String> healthy,
+            List<String> unhealthy) {
         return new ResultBuilder()
                 .put("voters", voters)
                 .put("needed", needed)
-                .put("well", well)
-                .put("not_well", unwell)
+                .put("well", healthy)
+                .put("not_well", unhealthy)
                 .put("leader", state.leader().map(MemberReport::host).orElse("not known"))
                 .put(
                         "term",

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds members that lost their data and came up alone: each is a cluster of its own then, and the
- * one that it was of still lists it. Pure.
+ * Finds members that lost their data and bootstrapped a single-member cluster while their original
+ * cluster still lists them.
  */
 final class RebootstrappedMemberCheck {
     private RebootstrappedMemberCheck() {}
@@ -16,15 +16,13 @@ final class RebootstrappedMemberCheck {
     static List<ClusterProblem> findings(ClusterState state) {
         return state.answered().stream()
                 .filter(a -> a.members().size() == 1)
-                .flatMap(a -> before(state, a).map(l -> finding(state, a, l)).stream())
+                .flatMap(a -> staleEntry(state, a).map(l -> finding(state, a, l)).stream())
                 .toList();
     }
 
-    /**
-     * The member's entry in the other cluster: one that answers nowhere, found by its name or
-     * address.
-     */
-    private static Optional<ListedMember> before(ClusterState state, MemberReport.Answered alone) {
+    /** Finds the member's stale entry in its original cluster, by name or peer URL. */
+    private static Optional<ListedMember> staleEntry(
+            ClusterState state, MemberReport.Answered alone) {
         ListedMember now = alone.members().getFirst();
         return state.answered().stream()
                 .filter(a -> a.status().cluster() != alone.status().cluster())
@@ -36,7 +34,10 @@ final class RebootstrappedMemberCheck {
                 .findFirst();
     }
 
-    /** Its number tells nothing by itself: etcd makes it of the member's address. */
+    /**
+     * Also compares the cluster ID, because etcd derives the member ID from the peer URL and may
+     * reuse it.
+     */
     private static boolean isAbsent(
             ClusterState state, MemberReport.Answered of, ListedMember listed) {
         return state.answered().stream()
@@ -48,7 +49,7 @@ final class RebootstrappedMemberCheck {
             ClusterState state, MemberReport.Answered alone, ListedMember before) {
         return new ClusterProblem(
                 alone.host(),
-                "it has lost its data and is a cluster of its own now; the others still list it as "
+                "lost its data and formed a cluster of its own; the others still list it as "
                         + ClusterHealthCheck.named(before),
                 ClusterHealthCheck.replace(state)
                         .replace(

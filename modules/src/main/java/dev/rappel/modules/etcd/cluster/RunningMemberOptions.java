@@ -19,29 +19,29 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
- * The options with which a member runs right now, from its process: its command line and
- * environment, or its configuration file where it has one, for then etcd looks at nothing else.
+ * The options that a member is currently running with. They come from its command line and
+ * environment, or from its configuration file if it has one, because etcd then ignores the rest.
  *
- * @param process which process it is, and when it was started
- * @param options by their names as flags, without dashes
- * @param folder what relative paths are relative to
- * @param listening where it takes connections; only where its configuration file was written after
- *     it was started, and may tell that otherwise by now
+ * @param process the PID and start time of the process
+ * @param options the values by flag name, without leading dashes
+ * @param folder the working directory
+ * @param listening the listening sockets; set only if the configuration file has changed since the
+ *     member started
  */
 record RunningMemberOptions(
         String process,
         Map<String, String> options,
         String folder,
         List<ListeningSocket> listening) {
-    /** The options of a member that need not be asked. */
+    /** A placeholder for when the member's options are not needed. */
     static final RunningMemberOptions NONE = new RunningMemberOptions("", Map.of(), "/", List.of());
 
     private static final Duration SCRIPT = Duration.ofSeconds(15);
 
-    /** Asked with every look at a cluster; what restarts the member here has it asked anew. */
-    private static final Duration AGE = Duration.ofSeconds(2);
+    /** How long a result is reused across cluster queries. Restarting the member invalidates it. */
+    private static final Duration CACHE_TTL = Duration.ofSeconds(2);
 
-    private static final long LARGEST = 1 << 20;
+    private static final long MAX_FILE_SIZE = 1 << 20;
 
     private static final String FIND =
             """
@@ -109,11 +109,11 @@ record RunningMemberOptions(
         ScriptResult reply =
                 host.run(
                         Script.of(EtcdProcessScript.SCRIPT + FIND, SCRIPT, new Value.Text(unit))
-                                .having(new Script.Impact.Shared("how runs " + unit, AGE)));
+                                .having(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
         if (reply.status() == 3) {
-            throw down(host.name(), unit, reply.out().lines().toList());
+            throw notRunning(host.name(), unit, reply.out().lines().toList());
         } else if (reply.status() == 5 || reply.status() == 6) {
-            // Its options are not known, and at the default address another cluster may answer.
+            // Do not fall back to the default address: another cluster may be listening there.
             OtherEtcdInstances other = OtherEtcdInstances.parse(reply.out());
             throw Failure.of(Failure.Kind.FAILED, "the member cannot be found")
                     .reason(
@@ -161,30 +161,30 @@ record RunningMemberOptions(
         return new RunningMemberOptions(lines.getFirst(), options, folder, listening);
     }
 
-    private static Failure down(String host, String unit, List<String> journal) {
+    private static Failure notRunning(String host, String unit, List<String> journal) {
         Optional<String> reason = JournalExplainer.reason(journal);
-        String see = "see why: systemctl status " + unit + StartLimitHelp.help(unit, journal);
-        return Failure.of(Failure.Kind.FAILED, "etcd does not run on " + host)
+        String statusHelp = "check: systemctl status " + unit + StartLimitHelp.help(unit, journal);
+        return Failure.of(Failure.Kind.FAILED, "etcd is not running on " + host)
                 .reason(MemberReason.NOT_RUNNING)
                 .why("the unit " + unit + " has no process" + reason.map(r -> ": " + r).orElse(""))
                 .help(
                         reason.isEmpty()
-                                ? see + "; set etcd_unit where its unit has another name"
-                                : reason.flatMap(ExitExplainer::help).orElse(see));
+                                ? statusHelp + "; set etcd_unit if the unit has another name"
+                                : reason.flatMap(ExitExplainer::help).orElse(statusHelp));
     }
 
     private static Map<String, String> fromFile(HostAccess host, String folder, String file)
             throws Failure, InterruptedException {
         String path = file.startsWith("/") ? file : folder + "/" + file;
         byte[] bytes =
-                host.read(path, LARGEST)
+                host.read(path, MAX_FILE_SIZE)
                         .orElseThrow(() ->
                                 Failure.of(
                                                 Failure.Kind.FAILED,
                                                 "the configuration of etcd on "
                                                         + host.name()
                                                         + " cannot be read")
-                                        .why("there is no " + path)
+                                        .why(path + " does not exist")
                                         .help("set etcd_endpoint"));
         Map<String, String> options = new HashMap<>();
         try {
@@ -193,7 +193,7 @@ record RunningMemberOptions(
                             .load(new String(bytes, StandardCharsets.UTF_8));
             if (tree instanceof Map<?, ?> map) {
                 map.forEach((key, value) -> {
-                    // Other mappings may hold anchors that these refer to.
+                    // Skip other mappings, which may only hold YAML anchors.
                     if (value instanceof Map<?, ?> inner
                             && String.valueOf(key).endsWith("transport-security")) {
                         String prefix = "peer-transport-security".equals(key) ? "peer-" : "";
@@ -204,14 +204,15 @@ record RunningMemberOptions(
                 });
             }
         } catch (YAMLException e) {
-            throw Failure.of(Failure.Kind.FAILED, path + " on " + host.name() + " is no YAML")
+            throw Failure.of(
+                            Failure.Kind.FAILED, path + " on " + host.name() + " is not valid YAML")
                     .why(String.valueOf(e.getMessage()))
                     .help("set etcd_endpoint");
         }
         return options;
     }
 
-    /** A key without a value is as if it were not there. */
+    /** Treats a key without a value as unset. */
     private static String written(@Nullable Object value) {
         return value == null ? "" : value.toString();
     }
@@ -229,25 +230,25 @@ record RunningMemberOptions(
     }
 
     /**
-     * The file with the certificate that it shows its clients; empty where it shows none. With
-     * {@code auto-tls} and no other it made one itself (server/embed/config.go, ClientSelfCert).
+     * Returns the path of the serving certificate, if any. With {@code auto-tls} and no {@code
+     * cert-file}, the member generates one (server/embed/config.go, ClientSelfCert).
      */
     Optional<String> certificate() {
-        return path("cert-file").or(() -> selfMade("auto-tls", "client"));
+        return path("cert-file").or(() -> autoTlsCertificate("auto-tls", "client"));
     }
 
-    /** The same for the other members. */
+    /** Returns the path of the peer certificate, if any. */
     Optional<String> peerCertificate() {
-        return path("peer-cert-file").or(() -> selfMade("peer-auto-tls", "peer"));
+        return path("peer-cert-file").or(() -> autoTlsCertificate("peer-auto-tls", "peer"));
     }
 
-    private Optional<String> selfMade(String option, String folderName) {
+    private Optional<String> autoTlsCertificate(String option, String directoryName) {
         return option(option)
                 .filter(ProcessOptionsReader::isOn)
-                .map(_ -> dataDir() + "/fixtures/" + folderName + "/cert.pem");
+                .map(_ -> dataDir() + "/fixtures/" + directoryName + "/cert.pem");
     }
 
-    /** The folder of the member's data; etcd's default is made of its name. */
+    /** Returns the data directory, which defaults to {@code NAME.etcd}. */
     String dataDir() {
         return absolute(
                 option("data-dir").orElseGet(() -> option("name").orElse("default") + ".etcd"));

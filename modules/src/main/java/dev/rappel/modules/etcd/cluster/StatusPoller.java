@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Waits for what members tell of themselves: one small call to each, over lines that stay open. A
- * whole look at the cluster is a dozen times as much work for those who are waited for.
+ * Polls the status of each member over open connections. A full cluster query puts about twelve
+ * times as much load on the members.
  */
 public final class StatusPoller implements AutoCloseable {
-    /** Not everything shows in a status, so a whole look is due now and then. */
-    private static final Duration MOST = Duration.ofSeconds(1);
+    /** The status does not show everything, so callers run a full query at least this often. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final HostAccess host;
-    private final List<EtcdClient> lines = new ArrayList<>();
+    private final List<EtcdClient> clients = new ArrayList<>();
     private final Predicate<MemberStatus> wanted;
 
     private StatusPoller(HostAccess host, Predicate<MemberStatus> wanted) {
@@ -29,45 +29,48 @@ public final class StatusPoller implements AutoCloseable {
         this.wanted = wanted;
     }
 
-    /** Members that cannot be reached are left to the whole look. */
+    /** Connects to all members, skipping those that are unreachable. */
     public static StatusPoller of(
             HostAccess host, MemberAccessByHost connections, Predicate<MemberStatus> wanted)
             throws InterruptedException {
-        StatusPoller watch = new StatusPoller(host, wanted);
+        StatusPoller poller = new StatusPoller(host, wanted);
         for (HostAccess member : host.partitionHosts()) {
             try {
-                watch.lines.add(MemberConnector.open(member, connections));
-            } catch (Failure away) {
-                // The whole look says it better.
+                poller.clients.add(MemberConnector.open(member, connections));
+            } catch (Failure ignored) {
+                // The caller's full query reports the error.
             }
         }
-        return watch;
+        return poller;
     }
 
-    /** Returns once it looks as if all have come to what is wanted, and after a second at most. */
+    /** Waits until the status of every member matches, for at most one second. */
     public void rest() throws InterruptedException {
-        Countdown countdown = new Countdown(MOST);
+        Countdown countdown = new Countdown(MAX_WAIT);
         do {
-            host.pause(PAUSE);
-        } while (!countdown.isOver() && !all());
+            host.pause(POLL_INTERVAL);
+        } while (!countdown.isOver() && !allMatch());
     }
 
-    /** Stops at the first that is not there yet: what is waited for comes to all at once. */
-    private boolean all() throws InterruptedException {
+    /**
+     * Stops at the first mismatch, because the awaited change reaches all members at about the same
+     * time.
+     */
+    private boolean allMatch() throws InterruptedException {
         try {
-            for (EtcdClient line : lines) {
-                if (!wanted.test(line.status())) {
+            for (EtcdClient client : clients) {
+                if (!wanted.test(client.status())) {
                     return false;
                 }
             }
             return true;
-        } catch (Failure away) {
-            return true; // something is going on
+        } catch (Failure ignored) {
+            return true; // let the caller's full query investigate
         }
     }
 
     @Override
     public void close() {
-        lines.forEach(EtcdClient::close);
+        clients.forEach(EtcdClient::close);
     }
 }

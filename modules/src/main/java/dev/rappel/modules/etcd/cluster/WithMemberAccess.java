@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.cluster;
 
-/** Arguments that say how to connect to members. The service guard connects the same way. */
+/**
+ * Module arguments that include the member connection settings, which the service guard also uses.
+ */
 public interface WithMemberAccess {
     MemberAccess access();
 }

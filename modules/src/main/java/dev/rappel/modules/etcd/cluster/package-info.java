@@ -1,9 +1,9 @@
 /**
- * A whole cluster, looked at through the hosts that it lives on: which member is where, what is
- * wrong with it, and whether it can spare one of them.
+ * Queries a cluster through its hosts: which member runs where, what its problems are, and whether
+ * a member can be stopped safely.
  *
- * <p>All members are asked side by side. Must not know tasks and their arguments, and changes
- * nothing.
+ * <p>Members are queried in parallel. This package is read-only and must not depend on tasks or
+ * their arguments.
  */
 @NullMarked
 package dev.rappel.modules.etcd.cluster;

@@ -6,29 +6,29 @@ import dev.rappel.engine.text.Failure;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 
-/** Whether authentication is on, found out without a user's name where possible. */
+/** Determines whether authentication is enabled, without credentials where possible. */
 final class AuthProbe {
-    private final GrpcConnection line;
+    private final GrpcConnection connection;
 
-    AuthProbe(GrpcConnection line) {
-        this.line = line;
+    AuthProbe(GrpcConnection connection) {
+        this.connection = connection;
     }
 
     AuthStatus answer() throws InterruptedException {
         try {
             Empty answer =
-                    line.ask(
-                            "tell whether authentication is on",
+                    connection.ask(
+                            "report whether authentication is enabled",
                             MissingJetcdCalls.AUTH_STATUS,
                             EtcdClient.CALL,
                             Empty.getDefaultInstance());
             return MissingJetcdCalls.isAuthEnabled(answer) ? AuthStatus.ON : AuthStatus.OFF;
         } catch (Failure e) {
-            return e.is(RpcReason.UNIMPLEMENTED) ? byRead() : said(e);
+            return e.is(RpcReason.UNIMPLEMENTED) ? byRead() : fromFailure(e);
         }
     }
 
-    /** 3.4 has no call for it: a read that nobody signed tells. */
+    /** Falls back to an unauthenticated read, because 3.4 has no AuthStatus call. */
     private AuthStatus byRead() throws InterruptedException {
         RangeRequest request =
                 RangeRequest.newBuilder()
@@ -37,19 +37,19 @@ final class AuthProbe {
                         .build();
         try {
             var _ =
-                    line.askUnsigned(
+                    connection.askUnsigned(
                             "answer a read",
                             KVGrpc::newBlockingStub,
                             EtcdClient.CALL,
                             stub -> stub.range(request));
             return AuthStatus.OFF;
         } catch (Failure e) {
-            return said(e);
+            return fromFailure(e);
         }
     }
 
-    /** A user is looked for, and not found, only where there must be one. */
-    private static AuthStatus said(Failure failure) {
+    /** etcd rejects a user only when authentication is enabled. */
+    private static AuthStatus fromFailure(Failure failure) {
         boolean rejected =
                 failure.is(RpcReason.ACCESS_DENIED)
                         || (failure.reason() instanceof EtcdError error && error.isAuthRejection());

@@ -1,14 +1,13 @@
 package dev.rappel.modules.etcd.rpc;
 
-/** Whether etcd asks clients who they are. */
+/** Whether authentication is enabled on a cluster. */
 public enum AuthStatus {
     ON,
     OFF,
-    /** The answer allows neither conclusion; never to be taken for {@link #OFF}. */
+    /** The response was inconclusive. Must not be treated as {@link #OFF}. */
     UNKNOWN;
 
-    /** Help where authentication is on and the user is missing or wrong. */
+    /** Help for missing or wrong credentials. */
     public static final String TELL_WHO =
-            "set etcd_auth_user and etcd_auth_password, of a user with the role root, in the inventory"
-                    + " or with -e";
+            "set etcd_auth_user and etcd_auth_password to a user with the root role, in the inventory or with -e";
 }

@@ -1,9 +1,9 @@
 package dev.rappel.modules.etcd.rpc;
 
 /**
- * A hash over all that a member holds up to a revision. Two members hold the same when hash and
- * {@code compactRevision} are equal at one revision; where the latter differs nothing follows.
+ * A hash of a member's data up to a revision. Hashes of two members at the same revision are
+ * comparable only if their {@code compactRevision} is equal.
  *
- * @param revision the member's latest revision when it answered
+ * @param revision the member's latest revision when it responded
  */
 public record DataHash(long member, int hash, long compactRevision, long revision) {}

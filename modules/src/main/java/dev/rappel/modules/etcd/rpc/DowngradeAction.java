@@ -1,8 +1,8 @@
 package dev.rappel.modules.etcd.rpc;
 
-/** The actions of the downgrade call; the numbers are etcd's. */
+/** The actions of the Downgrade call, with their protocol numbers. */
 public enum DowngradeAction {
-    /** Only looks whether it could be enabled. */
+    /** Only checks whether a downgrade could be enabled. */
     VALIDATE(0),
     ENABLE(1),
     CANCEL(2);

@@ -2,18 +2,18 @@ package dev.rappel.modules.etcd.rpc;
 
 import dev.rappel.engine.text.Failure;
 
-/** Whether a downgrade is enabled, as members of 3.5 tell it: their status does not have it. */
+/** Whether a downgrade is enabled on a 3.5 cluster, whose members omit it from their status. */
 public enum DowngradeStatus {
     ON,
     OFF,
-    /** The answer allows neither conclusion; never to be taken for {@link #OFF}. */
+    /** The response was inconclusive. Must not be treated as {@link #OFF}. */
     UNKNOWN;
 
     /**
-     * Reads the answer to {@link DowngradeAction#VALIDATE} for the minor below the cluster's. etcd
-     * looks at the target first and then for a downgrade that is enabled (v3.5.33:
-     * server/etcdserver/v3_server.go, downgradeValidate); the cluster's version may have fallen
-     * since it was read, and falls only where none is.
+     * Interprets the error of {@link DowngradeAction#VALIDATE} for the previous minor version. etcd
+     * checks the target first, then for an enabled downgrade (v3.5.33:
+     * server/etcdserver/v3_server.go, downgradeValidate). An invalid target means that the cluster
+     * version has dropped since it was read, which happens only when no downgrade is enabled.
      */
     static DowngradeStatus of(Failure refused) {
         if (refused.is(EtcdError.DOWNGRADE_IN_PROGRESS)) {

@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The address at which a member answers clients.
+ * The address at which a member serves clients.
  *
- * @param address as the member's own host sees it
- * @param name the host name or address that the member's certificate must be for
+ * @param address the address as seen from the member's own host
+ * @param name the host name or address that the member's certificate must be valid for
  * @param tls empty for plain HTTP
- * @param web where it answers requests that are not gRPC, when that is another place
+ * @param web the separate endpoint for non-gRPC requests, if any
  */
 public record Endpoint(
         String address,
@@ -23,12 +23,12 @@ public record Endpoint(
         Optional<Endpoint> web) {
     public static final int PORT = 2379;
 
-    /** {@code https://10.0.0.7:2379}, as etcd writes it. */
+    /** Returns the URL, such as {@code https://10.0.0.7:2379}. */
     public String url() {
         return (tls.isPresent() ? "https://" : "http://") + authority(address);
     }
 
-    /** Name and port, as HTTP names whom it speaks to. */
+    /** Returns the HTTP authority, {@code name:port}. */
     public String authority() {
         return authority(name);
     }
@@ -37,19 +37,22 @@ public record Endpoint(
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /** Whether a name or address leads each host to itself. */
+    /** Whether a host name or address is a loopback or wildcard address. */
     public static boolean isLocal(String host) {
         return host.matches("localhost|127\\..*|0\\.0\\.0\\.0|::1?");
     }
 
-    /** The same of the host in a URL of a member's. */
+    /** Whether the host of a member URL is a loopback or wildcard address. */
     public static boolean isLocalUrl(String url) {
         return isLocal(url.replaceFirst("^.*//\\[?(.*?)]?:[0-9]+/?$", "$1"));
     }
 
-    /** A URL of etcd's, of which only scheme, host and port matter. */
+    /** The scheme, host and port of an etcd URL. */
     public record Url(boolean tls, String host, int port) {
-        /** Host and port; Java's own reader takes no name with an underscore, and etcd does. */
+        /**
+         * Matches host and port. {@link URI} rejects host names with underscores, which etcd
+         * accepts.
+         */
         private static final Pattern SERVER =
                 Pattern.compile("(?:\\[([^]]+)]|([A-Za-z0-9._-]+))(?::([0-9]{1,5}))?");
 
@@ -67,10 +70,10 @@ public record Endpoint(
                             port == null ? PORT : Integer.parseInt(port));
                 }
             } catch (IllegalArgumentException e) {
-                // told below
+                // reported below
             }
-            throw Failure.of(Failure.Kind.USAGE, "\"" + text + "\" is no address of a member")
-                    .help("write it as etcd does: https://10.0.0.7:2379");
+            throw Failure.of(Failure.Kind.USAGE, "\"" + text + "\" is not a valid member URL")
+                    .help("use the form https://10.0.0.7:2379");
         }
     }
 }

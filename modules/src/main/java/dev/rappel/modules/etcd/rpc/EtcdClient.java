@@ -37,172 +37,179 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Calls to one member. Safe for many threads; a connection that ended is made anew with the next
- * call. Every method fails with a {@link Failure} that names the member, what it was asked and why
- * it did not do it.
+ * A thread-safe client for one member. It reconnects on the next call after losing the connection.
+ * Methods throw a {@link Failure} that names the member, the request and the cause.
  */
 public final class EtcdClient implements AutoCloseable {
-    /** The time limit of a call that does nothing but answer. */
+    /** The timeout for lightweight calls. */
     public static final Duration CALL = Duration.ofSeconds(5);
 
-    /** The first answer needs a connection, which this machine may be slow to make when busy. */
+    /**
+     * The timeout for the first call, which includes connecting and can be slow on a busy machine.
+     */
     static final Duration FIRST = CALL.multipliedBy(3);
 
-    /** A range end of one zero byte: all keys from the first one on. */
-    private static final ByteString ALL = ByteString.copyFrom(new byte[] {0});
+    /** A single zero byte, which as key and range end selects all keys. */
+    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[] {0});
 
     private final Endpoint endpoint;
-    private final RpcFailureExplainer words;
-    private final GrpcConnection line;
+    private final RpcFailureExplainer explainer;
+    private final GrpcConnection connection;
     private final HttpConnection http;
     private final boolean lent;
 
     private EtcdClient(
             Endpoint endpoint,
-            RpcFailureExplainer words,
-            GrpcConnection line,
+            RpcFailureExplainer explainer,
+            GrpcConnection connection,
             HttpConnection http,
             boolean lent) {
         this.endpoint = endpoint;
-        this.words = words;
-        this.line = line;
+        this.explainer = explainer;
+        this.connection = connection;
         this.http = http;
         this.lent = lent;
     }
 
     /**
-     * Connects to the member of a host.
+     * Connects to the member on a host.
      *
-     * @param user whom to be for etcd; needed only where authentication is on
+     * @param user the credentials; required only if authentication is enabled
      */
     public static EtcdClient open(
             HostAccess host, Endpoint endpoint, Optional<EtcdCredentials> user)
             throws Failure, InterruptedException {
-        RpcFailureExplainer words = new RpcFailureExplainer(host.name(), endpoint);
-        GrpcConnection line = GrpcConnection.open(host, endpoint, words, user);
+        RpcFailureExplainer explainer = new RpcFailureExplainer(host.name(), endpoint);
+        GrpcConnection connection = GrpcConnection.open(host, endpoint, explainer, user);
         HttpConnection http =
                 endpoint.web()
                         .map(web -> MemberHttpConnections.apart(host, web))
-                        .orElseGet(
-                                () -> MemberHttpConnections.beside(line.bridge(), words, endpoint));
-        return new EtcdClient(endpoint, words, line, http, false);
+                        .orElseGet(() ->
+                                MemberHttpConnections.beside(
+                                        connection.bridge(), explainer, endpoint));
+        return new EtcdClient(endpoint, explainer, connection, http, false);
     }
 
     /**
-     * Whether a member answers there without TLS. One with a {@code host-whitelist} refuses a name
-     * that is not on it (421), while a TLS listener of Go says 400 to plain HTTP (net/http, {@code
-     * conn.serve}).
+     * Whether a member at this address speaks plain HTTP. A Go TLS listener answers plain HTTP with
+     * 400 (net/http, {@code conn.serve}); any other status means plaintext, including the 421 of a
+     * {@code host-whitelist}.
      */
     public static boolean isPlain(HostAccess host, String address, int port)
             throws InterruptedException {
         Endpoint endpoint =
                 new Endpoint(address, port, address, Optional.empty(), Optional.empty());
-        try (HttpConnection line = MemberHttpConnections.apart(host, endpoint)) {
-            return line.status("/version", CALL) != 400;
+        try (HttpConnection connection = MemberHttpConnections.apart(host, endpoint)) {
+            return connection.status("/version", CALL) != 400;
         } catch (Failure other) {
             return false;
         }
     }
 
-    /** The same connection for somebody else, who closes it without ending it. */
+    /** Returns a view whose {@code close()} does nothing. */
     public EtcdClient lent() {
-        return new EtcdClient(endpoint, words, line, http, true);
+        return new EtcdClient(endpoint, explainer, connection, http, true);
     }
 
     /**
-     * Whether it can be asked at once. One whose connection failed answers with that failure for a
-     * growing while, even when the member is long back.
+     * Whether the connection is usable now. After a failure, gRPC fails calls during an increasing
+     * backoff, even if the member has recovered.
      */
     public boolean works() {
-        return line.works();
+        return connection.works();
     }
 
     /**
-     * Whether it is still the connection that was made at first: then the process at its other end
-     * is the same one, too.
+     * Whether the original connection is still open, which implies that the member has not
+     * restarted.
      */
     public boolean stands() {
-        return line.stands();
+        return connection.stands();
     }
 
-    /** The token of its user; empty where authentication is off. */
+    /** Returns the auth token; empty if authentication is disabled. */
     public Optional<Value.Secret> token() {
-        return line.token();
+        return connection.token();
     }
 
     public Endpoint endpoint() {
         return endpoint;
     }
 
-    /** A member that was away is tried again with the next call, not after a growing pause. */
+    /** Resets the reconnect backoff, so that the next call tries to connect immediately. */
     public void hurry() {
-        line.hurry();
+        connection.hurry();
     }
 
-    private <A> A ofKeys(String asked, Duration deadline, Function<KVGrpc.KVBlockingStub, A> work)
+    private <A> A callKv(String asked, Duration deadline, Function<KVGrpc.KVBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return line.ask(asked, KVGrpc::newBlockingStub, deadline, work);
+        return connection.ask(asked, KVGrpc::newBlockingStub, deadline, work);
     }
 
-    private <A> A ofMember(
+    private <A> A callMaintenance(
             String asked,
             Duration deadline,
             Function<MaintenanceGrpc.MaintenanceBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return line.ask(asked, MaintenanceGrpc::newBlockingStub, deadline, work);
+        return connection.ask(asked, MaintenanceGrpc::newBlockingStub, deadline, work);
     }
 
-    private <A> A ofLeases(String asked, Function<LeaseGrpc.LeaseBlockingStub, A> work)
+    private <A> A callLease(String asked, Function<LeaseGrpc.LeaseBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return line.ask(asked, LeaseGrpc::newBlockingStub, CALL, work);
+        return connection.ask(asked, LeaseGrpc::newBlockingStub, CALL, work);
     }
 
     public MemberStatus status() throws Failure, InterruptedException {
-        return status(line.answered() ? CALL : FIRST);
+        return status(connection.answered() ? CALL : FIRST);
     }
 
     public MemberStatus status(Duration deadline) throws Failure, InterruptedException {
         var answer =
-                ofMember(
-                        "tell its status",
+                callMaintenance(
+                        "report its status",
                         deadline,
                         stub -> stub.status(StatusRequest.getDefaultInstance()));
         try {
             return MemberStatus.of(answer);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, words.member() + " did not tell its status")
-                    .why("its answer cannot be read");
+            throw Failure.of(Failure.Kind.FAILED, explainer.member() + " did not report its status")
+                    .why("malformed response");
         }
     }
 
-    /** The cluster's version, such as {@code 3.6.0}; {@code not_decided} at first. */
+    /**
+     * Returns the cluster version, such as {@code 3.6.0}, or {@code not_decided} on a new cluster.
+     */
     public String clusterVersion() throws Failure, InterruptedException {
         String body = http.get("/version", CALL);
         return VersionResponseParser.cluster(body)
                 .orElseThrow(() ->
                         Failure.of(
                                         Failure.Kind.FAILED,
-                                        words.member() + " did not tell the cluster's version")
-                                .why("its answer has none: " + body));
+                                        explainer.member() + " did not report the cluster version")
+                                .why("unexpected response: " + body));
     }
 
-    /** All that the member measures, in the text format of Prometheus. */
+    /** Returns the member's metrics in the Prometheus text format. */
     public String metrics() throws Failure, InterruptedException {
         return http.get("/metrics", CALL);
     }
 
-    /** The cluster's members, as the quorum knows them (since 3.5; before, as this one does). */
+    /**
+     * Lists the cluster's members. The result is linearizable since 3.5, and this member's local
+     * view before that.
+     */
     public List<ListedMember> members() throws Failure, InterruptedException {
         return members(CALL);
     }
 
-    /** The same within a time of one's own. */
+    /** Like {@link #members()}, with a custom timeout. */
     public List<ListedMember> members(Duration deadline) throws Failure, InterruptedException {
         MemberListRequest request =
                 MemberListRequest.newBuilder()
                         .setUnknownFields(MissingJetcdCalls.linearizable())
                         .build();
-        return line
+        return connection
                 .ask(
                         "list the members",
                         ClusterGrpc::newBlockingStub,
@@ -220,73 +227,77 @@ public final class EtcdClient implements AutoCloseable {
                 .toList();
     }
 
-    /** Adds a member without a vote, which is still to be started. */
+    /** Adds a learner, which must then be started. */
     public void addLearner(List<String> peerUrls) throws Failure, InterruptedException {
         MemberAddRequest request =
                 MemberAddRequest.newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true).build();
         var _ =
-                ofCluster(
+                callCluster(
                         "add the member " + String.join(",", peerUrls),
                         stub -> stub.memberAdd(request));
     }
 
-    /** Gives a learner a vote; refused until it has caught up. */
+    /** Promotes a learner to a voter. Fails until the learner has caught up. */
     public void promote(long learner) throws Failure, InterruptedException {
         MemberPromoteRequest request = MemberPromoteRequest.newBuilder().setID(learner).build();
-        var _ = ofCluster("give the new member a vote", stub -> stub.memberPromote(request));
+        var _ = callCluster("promote the learner", stub -> stub.memberPromote(request));
     }
 
-    /** Removes a member from the cluster for good. */
+    /** Removes a member from the cluster permanently. */
     public void remove(long member) throws Failure, InterruptedException {
         MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(member).build();
         var _ =
-                ofCluster(
+                callCluster(
                         "remove the member " + MemberStatus.hex(member),
                         stub -> stub.memberRemove(request));
     }
 
-    /** A change of members waits until the quorum has it. */
-    private <A> A ofCluster(String asked, Function<ClusterGrpc.ClusterBlockingStub, A> work)
+    /** Uses the longer timeout, because a membership change waits for the quorum to commit it. */
+    private <A> A callCluster(String asked, Function<ClusterGrpc.ClusterBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return line.ask(asked, ClusterGrpc::newBlockingStub, FIRST, work);
+        return connection.ask(asked, ClusterGrpc::newBlockingStub, FIRST, work);
     }
 
-    /** A read that only a member in touch with the quorum can answer; the data's revision. */
+    /** Performs a linearizable read, which requires a quorum, and returns the current revision. */
     public long linearizableRead(Duration deadline) throws Failure, InterruptedException {
         return read(deadline).revision();
     }
 
-    /** The same, with all that its answer's header tells. */
+    /** Performs a linearizable read and returns the revision and Raft term. */
     public RevisionAndTerm read(Duration deadline) throws Failure, InterruptedException {
         return read("answer a linearizable read", false, deadline);
     }
 
-    /** A read of what the member itself has: all that a learner answers. */
+    /** Performs a serializable (local) read, the only kind that a learner serves. */
     public RevisionAndTerm ownRead(Duration deadline) throws Failure, InterruptedException {
         return read("answer a read", true, deadline);
     }
 
-    private RevisionAndTerm read(String asked, boolean own, Duration deadline)
+    private RevisionAndTerm read(String asked, boolean serializable, Duration deadline)
             throws Failure, InterruptedException {
         RangeRequest request =
                 RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("rappel"))
                         .setKeysOnly(true)
-                        .setSerializable(own)
+                        .setSerializable(serializable)
                         .build();
-        ResponseHeader header = ofKeys(asked, deadline, stub -> stub.range(request).getHeader());
+        ResponseHeader header = callKv(asked, deadline, stub -> stub.range(request).getHeader());
         return new RevisionAndTerm(header.getRevision(), header.getRaftTerm());
     }
 
-    /** The number of keys, at the newest revision that the quorum knows. */
+    /** Counts all keys with a linearizable read. */
     public long countKeys() throws Failure, InterruptedException {
         RangeRequest request =
-                RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setCountOnly(true).build();
-        return ofKeys("count its keys", CALL.multipliedBy(6), stub -> stub.range(request))
+                RangeRequest.newBuilder()
+                        .setKey(ALL_KEYS)
+                        .setRangeEnd(ALL_KEYS)
+                        .setCountOnly(true)
+                        .build();
+        return callKv("count its keys", CALL.multipliedBy(6), stub -> stub.range(request))
                 .getCount();
     }
 
-    /** Writes; the new revision. */
+    /** Writes a key and returns the new revision. */
     public long put(String key, String value, Duration deadline)
             throws Failure, InterruptedException {
         PutRequest request =
@@ -294,31 +305,31 @@ public final class EtcdClient implements AutoCloseable {
                         .setKey(ByteString.copyFromUtf8(key))
                         .setValue(ByteString.copyFromUtf8(value))
                         .build();
-        return ofKeys("write the key " + key, deadline, stub -> stub.put(request))
+        return callKv("write the key " + key, deadline, stub -> stub.put(request))
                 .getHeader()
                 .getRevision();
     }
 
-    /** Makes the log grow by two entries, and changes no key: a lease is taken and given back. */
+    /** Appends two Raft log entries without changing any key, by granting and revoking a lease. */
     public void nudge() throws Failure, InterruptedException {
-        LeaseGrantRequest minute = LeaseGrantRequest.newBuilder().setTTL(60).build();
-        long lease = ofLeases("grant a lease", stub -> stub.leaseGrant(minute)).getID();
-        LeaseRevokeRequest back = LeaseRevokeRequest.newBuilder().setID(lease).build();
-        var _ = ofLeases("revoke a lease", stub -> stub.leaseRevoke(back));
+        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(60).build();
+        long lease = callLease("grant a lease", stub -> stub.leaseGrant(grant)).getID();
+        LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(lease).build();
+        var _ = callLease("revoke a lease", stub -> stub.leaseRevoke(revoke));
     }
 
-    /** The alarms of all members, as this one knows them. */
+    /** Lists the alarms of all members. */
     public List<MemberAlarm> alarms() throws Failure, InterruptedException {
         AlarmRequest request =
                 AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
-        return ofMember("list the alarms", CALL, stub -> stub.alarm(request))
+        return callMaintenance("list the alarms", CALL, stub -> stub.alarm(request))
                 .getAlarmsList()
                 .stream()
                 .map(MemberAlarm::of)
                 .toList();
     }
 
-    /** Ends an alarm. */
+    /** Disarms an alarm. */
     public void disarm(MemberAlarm alarm) throws Failure, InterruptedException {
         AlarmRequest request =
                 AlarmRequest.newBuilder()
@@ -326,10 +337,12 @@ public final class EtcdClient implements AutoCloseable {
                         .setMemberID(alarm.member())
                         .setAlarm(AlarmType.valueOf(alarm.kind()))
                         .build();
-        var _ = ofMember("end the alarm " + alarm.kind(), CALL, stub -> stub.alarm(request));
+        var _ =
+                callMaintenance(
+                        "disarm the alarm " + alarm.kind(), CALL, stub -> stub.alarm(request));
     }
 
-    /** Whether this revision cannot be read any more. */
+    /** Whether the revision has been compacted. */
     public boolean isCompacted(long revision) throws Failure, InterruptedException {
         RangeRequest request =
                 RangeRequest.newBuilder()
@@ -338,7 +351,7 @@ public final class EtcdClient implements AutoCloseable {
                         .setKeysOnly(true)
                         .build();
         try {
-            var _ = ofKeys("read the revision " + revision, CALL, stub -> stub.range(request));
+            var _ = callKv("read the revision " + revision, CALL, stub -> stub.range(request));
             return false;
         } catch (Failure refused) {
             if (refused.is(EtcdError.COMPACTED)) {
@@ -348,26 +361,33 @@ public final class EtcdClient implements AutoCloseable {
         }
     }
 
-    /** Gives up all that is older than a revision, and waits until it is gone from the database. */
+    /** Compacts the history before a revision, and waits until it is physically removed. */
     public void compact(long revision, Duration deadline) throws Failure, InterruptedException {
         CompactionRequest request =
                 CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
-        var _ = ofKeys("compact its history", deadline, stub -> stub.compact(request));
+        var _ = callKv("compact its history", deadline, stub -> stub.compact(request));
     }
 
-    /** Writes the member's database anew, without what is unused; it answers nobody meanwhile. */
+    /**
+     * Rewrites the member's database to release unused space. The member serves no requests
+     * meanwhile.
+     */
     public void defragment(Duration deadline) throws Failure, InterruptedException {
         var _ =
-                ofMember(
+                callMaintenance(
                         "defragment its database",
                         deadline,
                         stub -> stub.defragment(DefragmentRequest.getDefaultInstance()));
     }
 
-    /** A hash of the data up to a revision; reads all of it, so not for a busy leader. */
+    /**
+     * Hashes the data up to a revision. This reads the whole database, so avoid it on a busy
+     * leader.
+     */
     public DataHash hash(long revision, Duration deadline) throws Failure, InterruptedException {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        HashKVResponse answer = ofMember("hash its data", deadline, stub -> stub.hashKV(request));
+        HashKVResponse answer =
+                callMaintenance("hash its data", deadline, stub -> stub.hashKV(request));
         return new DataHash(
                 answer.getHeader().getMemberId(),
                 answer.getHash(),
@@ -375,33 +395,33 @@ public final class EtcdClient implements AutoCloseable {
                 answer.getHeader().getRevision());
     }
 
-    /** Hands leadership over; only the leader can be asked. */
+    /** Transfers leadership. Must be called on the leader. */
     public void moveLeader(long to) throws Failure, InterruptedException {
         MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(to).build();
         var _ =
-                ofMember(
-                        "hand leadership over to " + MemberStatus.hex(to),
+                callMaintenance(
+                        "transfer leadership to " + MemberStatus.hex(to),
                         CALL.multipliedBy(3),
                         stub -> stub.moveLeader(request));
     }
 
     /**
-     * Asks for a downgrade to be validated, enabled or cancelled. The answer proves little (facts
-     * of etcd: cancel always succeeds): whoever calls this looks at {@link MemberStatus#downgrade}
-     * afterwards. A member of 3.5 does what ENABLE and CANCEL say, and never answers.
+     * Validates, enables or cancels a downgrade. The response proves little (a cancel always
+     * succeeds), so callers must check {@link MemberStatus#downgrade} afterwards. A 3.5 member
+     * applies ENABLE and CANCEL but never responds.
      *
-     * @param target like {@code 3.6}
+     * @param target a minor version, such as {@code 3.6}
      */
     public void downgrade(DowngradeAction action, String target, Duration deadline)
             throws Failure, InterruptedException {
         String asked =
                 switch (action) {
-                    case VALIDATE -> "agree to a downgrade to " + target;
+                    case VALIDATE -> "validate a downgrade to " + target;
                     case ENABLE -> "enable the downgrade to " + target;
                     case CANCEL -> "cancel the downgrade";
                 };
         var _ =
-                line.ask(
+                connection.ask(
                         asked,
                         MissingJetcdCalls.DOWNGRADE,
                         deadline,
@@ -409,9 +429,9 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * Asks a member of 3.5 whether a downgrade is enabled. Writes nothing.
+     * Queries a 3.5 member for an enabled downgrade, without writing anything.
      *
-     * @param below the minor below the cluster's version, like {@code 3.4}
+     * @param below the minor version before the cluster's, such as {@code 3.4}
      */
     public DowngradeStatus pendingDowngrade(String below) throws InterruptedException {
         try {
@@ -422,27 +442,27 @@ public final class EtcdClient implements AutoCloseable {
         }
     }
 
-    /** Whether authentication is on, found out without a user's name where possible. */
+    /** Determines whether authentication is enabled, without credentials where possible. */
     public AuthStatus account() throws InterruptedException {
-        return new AuthProbe(line).answer();
+        return new AuthProbe(connection).answer();
     }
 
     /**
-     * Streams a snapshot, the 32 bytes of its hash at the end included.
+     * Streams a snapshot, including its trailing 32-byte hash.
      *
-     * @param deadline for all of it
+     * @param deadline the timeout for the whole transfer
      * @return the number of bytes written
      */
     public long snapshot(OutputStream to, Duration deadline)
             throws Failure, InterruptedException, IOException {
         Iterator<SnapshotResponse> parts =
-                ofMember(
-                        "begin a snapshot",
+                callMaintenance(
+                        "start a snapshot",
                         deadline,
                         stub -> stub.snapshot(SnapshotRequest.getDefaultInstance()));
         long size = 0;
-        while (line.call("go on with the snapshot", parts::hasNext)) {
-            ByteString blob = line.call("go on with the snapshot", parts::next).getBlob();
+        while (connection.call("finish sending the snapshot", parts::hasNext)) {
+            ByteString blob = connection.call("finish sending the snapshot", parts::next).getBlob();
             blob.writeTo(to);
             size += blob.size();
         }
@@ -453,7 +473,7 @@ public final class EtcdClient implements AutoCloseable {
     public void close() {
         if (!lent) {
             http.close();
-            line.close();
+            connection.close();
         }
     }
 }

@@ -12,17 +12,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /**
- * The authorities that a client trusts, and its own certificate.
+ * A client's TLS settings.
  *
- * @param trusted authorities, or the very certificates of members
- * @param own the client's own certificate; empty where members ask for none
+ * @param trusted the trusted CAs or pinned member certificates
+ * @param own the client certificate; empty if members do not require one
  */
 public record EtcdClientTls(List<X509Certificate> trusted, Optional<Own> own) {
     public EtcdClientTls {
         trusted = List.copyOf(trusted);
     }
 
-    /** A certificate with those that lead to its authority, and its key. */
+    /** A client certificate chain and its private key. */
     public record Own(List<X509Certificate> chain, PrivateKey key) {
         public Own {
             chain = List.copyOf(chain);
@@ -44,17 +44,18 @@ public record EtcdClientTls(List<X509Certificate> trusted, Optional<Own> own) {
 
     private SslContext build(SslContextBuilder builder) throws Failure {
         builder.trustManager(trusted.toArray(X509Certificate[]::new));
-        // The key is only in memory: PKCS#12, the default, would encrypt it there with ten thousand
-        // rounds for each connection.
+        // The key store is only in memory. PKCS#12, the default, would spend 10,000 rounds
+        // encrypting the key
+        // for each connection.
         builder.keyStoreType("JKS");
         own.ifPresent(o -> builder.keyManager(o.key, o.chain.toArray(X509Certificate[]::new)));
         try {
             return builder.build();
         } catch (SSLException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot speak TLS with these certificates")
+            throw Failure.of(Failure.Kind.INVALID, "cannot set up TLS with these certificates")
                     .reason(RpcReason.TLS)
                     .why(String.valueOf(e.getMessage()))
-                    .help("check that key and certificate belong together");
+                    .help("check that the key matches the certificate");
         }
     }
 }

@@ -4,9 +4,9 @@ import dev.rappel.engine.value.Value;
 import java.util.Optional;
 
 /**
- * A user of etcd's own, needed where authentication is on.
+ * The credentials of an etcd user.
  *
- * @param token what another member has let the user in with; empty to ask the member itself
+ * @param token a token issued by another member; empty to authenticate with the member itself
  */
 public record EtcdCredentials(String user, Value.Secret password, Optional<Value.Secret> token) {
     public EtcdCredentials(String user, Value.Secret password) {

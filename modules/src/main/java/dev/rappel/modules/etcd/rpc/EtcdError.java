@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An error that an etcd server returned. etcd identifies its errors by their text only
- * (api/v3rpc/rpctypes/error.go); this is the one place that reads it.
+ * An error returned by an etcd server. etcd identifies errors only by their text
+ * (api/v3rpc/rpctypes/error.go), which no other class should parse.
  */
 public enum EtcdError implements Failure.Reason {
     NO_LEADER("no leader"),
@@ -43,7 +43,7 @@ public enum EtcdError implements Failure.Reason {
         return Stream.of(values()).filter(error -> description.contains(error.phrase)).findFirst();
     }
 
-    /** Whether authentication is on and the server did not accept the caller. */
+    /** Whether the server rejected the caller's credentials or permissions. */
     public boolean isAuthRejection() {
         return switch (this) {
             case USER_EMPTY,

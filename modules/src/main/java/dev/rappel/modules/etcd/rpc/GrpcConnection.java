@@ -34,37 +34,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC connection to one member, through its host's SSH connection. One that ended is made anew
- * with the next call. Safe for many threads.
+ * A thread-safe gRPC connection to one member, tunnelled through its host's SSH connection. It
+ * reconnects on the next call after losing the connection.
  */
 final class GrpcConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcConnection.class);
 
-    /** The time for calls under way when a member asks its clients to disconnect. */
-    private static final Duration GOING = Duration.ofMillis(20);
+    /** How long in-flight calls may continue after the member sends GOAWAY. */
+    private static final Duration GOAWAY_GRACE = Duration.ofMillis(20);
 
-    private static final Duration AGAIN = Duration.ofMillis(50);
-    private static final int LARGEST_ANSWER = 64 << 20;
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+    private static final int MAX_RESPONSE_SIZE = 64 << 20;
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final RpcFailureExplainer words;
+    private final RpcFailureExplainer explainer;
     private final NettyBridge bridge;
     private final ManagedChannel bare;
     private final Channel channel;
     private final Optional<Value.Secret> token;
-    private final AtomicBoolean left;
+    private final AtomicBoolean disconnected;
     private volatile boolean answered;
 
     private GrpcConnection(
-            RpcFailureExplainer words,
+            RpcFailureExplainer explainer,
             NettyBridge bridge,
             ManagedChannel bare,
             Channel channel,
-            AtomicBoolean left,
+            AtomicBoolean disconnected,
             Optional<Value.Secret> token) {
-        this.left = left;
-        this.words = words;
+        this.disconnected = disconnected;
+        this.explainer = explainer;
         this.bridge = bridge;
         this.bare = bare;
         this.channel = channel;
@@ -72,20 +72,20 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects to a member.
      *
-     * @param user whom to be for etcd; needed only where authentication is on
+     * @param user the credentials; required only if authentication is enabled
      */
     static GrpcConnection open(
             HostAccess host,
             Endpoint endpoint,
-            RpcFailureExplainer words,
+            RpcFailureExplainer explainer,
             Optional<EtcdCredentials> user)
             throws Failure, InterruptedException {
         GrpcLogSilencer.silence();
         NettyBridge.Dial dial =
                 () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.FIRST);
-        // The first one takes a while to make; no connection waits for it.
+        // Build the SSL context before connecting, because the first build is slow.
         Optional<SslContext> tls = Optional.empty();
         if (endpoint.tls().isPresent()) {
             tls = Optional.of(endpoint.tls().get().forGrpc());
@@ -94,9 +94,9 @@ final class GrpcConnection implements AutoCloseable {
         try {
             bridge = new NettyBridge(Optional.of(dial.open()), dial);
         } catch (Failure e) {
-            throw words.unreachable("accept a connection", e);
+            throw explainer.unreachable("accept a connection", e);
         }
-        boolean well = false;
+        boolean opened = false;
         try {
             NettyChannelBuilder builder =
                     NettyChannelBuilder.forAddress(bridge.address())
@@ -105,67 +105,70 @@ final class GrpcConnection implements AutoCloseable {
                             .directExecutor()
                             .disableRetry()
                             .overrideAuthority(endpoint.authority())
-                            .maxInboundMessageSize(LARGEST_ANSWER);
+                            .maxInboundMessageSize(MAX_RESPONSE_SIZE);
             if (tls.isPresent()) {
                 builder.negotiationType(NegotiationType.TLS).sslContext(tls.get());
             } else {
                 builder.negotiationType(NegotiationType.PLAINTEXT);
             }
             ManagedChannel bare = builder.build();
-            AtomicBoolean left = new AtomicBoolean();
-            leaveWhenAsked(bare, bridge, left);
-            GrpcConnection line =
-                    new GrpcConnection(words, bridge, bare, bare, left, Optional.empty());
-            GrpcConnection entered = user.isPresent() ? line.as(user.get()) : line;
-            well = true;
-            return entered;
+            AtomicBoolean disconnected = new AtomicBoolean();
+            closeOnGoAway(bare, bridge, disconnected);
+            GrpcConnection connection =
+                    new GrpcConnection(
+                            explainer, bridge, bare, bare, disconnected, Optional.empty());
+            GrpcConnection authenticated =
+                    user.isPresent() ? connection.authenticateAs(user.get()) : connection;
+            opened = true;
+            return authenticated;
         } finally {
-            if (!well) {
+            if (!opened) {
                 bridge.close();
             }
         }
     }
 
     /**
-     * A member that is told to stop asks its clients to go (GOAWAY). grpc-java then uses the
-     * connection no more but leaves it to the member to close it, and grpc-go waits a second for
-     * the client to do so (its issue 5358): a member would take that much longer to stop.
+     * Closes the connection when a stopping member sends GOAWAY. grpc-java leaves closing to the
+     * server, and grpc-go waits a second for the client (grpc-go issue 5358), which would delay the
+     * member's shutdown.
      */
-    private static void leaveWhenAsked(
-            ManagedChannel bare, NettyBridge bridge, AtomicBoolean left) {
+    private static void closeOnGoAway(
+            ManagedChannel bare, NettyBridge bridge, AtomicBoolean disconnected) {
         ConnectivityState before = bare.getState(false);
         if (before != ConnectivityState.SHUTDOWN) {
             bare.notifyWhenStateChanged(
                     before,
                     () -> {
                         if (before == ConnectivityState.READY) {
-                            left.set(true);
-                            bridge.leave(GOING);
+                            disconnected.set(true);
+                            bridge.leave(GOAWAY_GRACE);
                         }
-                        leaveWhenAsked(bare, bridge, left);
+                        closeOnGoAway(bare, bridge, disconnected);
                     });
         }
     }
 
-    private GrpcConnection as(EtcdCredentials user) throws Failure, InterruptedException {
+    private GrpcConnection authenticateAs(EtcdCredentials user)
+            throws Failure, InterruptedException {
         Optional<Value.Secret> given = user.token().isPresent() ? user.token() : token(user);
         if (given.isEmpty() || !(given.get().reveal() instanceof Value.Text(String text))) {
             return this;
         }
         Metadata headers = new Metadata();
         headers.put(TOKEN, text);
-        Channel entered =
+        Channel authenticated =
                 ClientInterceptors.intercept(
                         bare, MetadataUtils.newAttachHeadersInterceptor(headers));
-        return new GrpcConnection(words, bridge, bare, entered, left, given);
+        return new GrpcConnection(explainer, bridge, bare, authenticated, disconnected, given);
     }
 
-    /** The token of its user; empty where nobody needs one. */
+    /** Returns the auth token, if there is one. */
     Optional<Value.Secret> token() {
         return token;
     }
 
-    /** Empty where authentication is off: then nobody needs one. */
+    /** Authenticates the user; returns empty if authentication is disabled. */
     private Optional<Value.Secret> token(EtcdCredentials user)
             throws Failure, InterruptedException {
         String password =
@@ -175,7 +178,7 @@ final class GrpcConnection implements AutoCloseable {
         try {
             return Optional.of(
                     askUnsigned(
-                            "let the user " + user.user() + " in",
+                            "authenticate the user " + user.user(),
                             AuthGrpc::newBlockingStub,
                             EtcdClient.CALL,
                             stub ->
@@ -191,17 +194,17 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /**
-     * Whether it can be asked at once. One whose connection failed answers with that failure for a
-     * growing while, even when the member is long back.
+     * Whether the connection is usable now. After a failure, gRPC fails calls during an increasing
+     * backoff, even if the member has recovered.
      */
     boolean works() {
         ConnectivityState state = bare.getState(false);
         return state != ConnectivityState.TRANSIENT_FAILURE && state != ConnectivityState.SHUTDOWN;
     }
 
-    /** Whether it is still the connection that was made at first. */
+    /** Whether the original connection is still open. */
     boolean stands() {
-        return bare.getState(false) == ConnectivityState.READY && !left.get();
+        return bare.getState(false) == ConnectivityState.READY && !disconnected.get();
     }
 
     /** Whether the member has answered a call yet. */
@@ -209,43 +212,42 @@ final class GrpcConnection implements AutoCloseable {
         return answered;
     }
 
-    /** A member that was away is tried again with the next call, not after a growing pause. */
+    /** Resets the reconnect backoff, so that the next call tries to connect immediately. */
     void hurry() {
         bare.resetConnectBackoff();
     }
 
-    /**
-     * The bridge that carries it, for other protocols that the member speaks at the same address.
-     */
+    /** Returns the underlying bridge, for other protocols served at the same address. */
     NettyBridge bridge() {
         return bridge;
     }
 
     /**
-     * Asks through one of the library's stubs.
+     * Makes a call through a jetcd stub.
      *
-     * @param asked what is asked for, after {@code did not}: {@code tell its status}
-     * @param stub makes the stub for a channel
+     * @param action the action for error messages, to follow {@code did not}, such as {@code report
+     *     its status}
+     * @param stub creates the stub for a channel
      * @param work the call
      */
     <S extends AbstractStub<S>, A> A ask(
-            String asked, Function<Channel, S> stub, Duration deadline, Function<S, A> work)
+            String action, Function<Channel, S> stub, Duration deadline, Function<S, A> work)
             throws Failure, InterruptedException {
-        return call(asked, () -> work.apply(within(stub.apply(channel), deadline)));
+        return call(action, () -> work.apply(withDeadline(stub.apply(channel), deadline)));
     }
 
-    /** The same as nobody, whoever this line is for etcd. */
+    /** Like {@code ask}, but without the auth token. */
     <S extends AbstractStub<S>, A> A askUnsigned(
-            String asked, Function<Channel, S> stub, Duration deadline, Function<S, A> work)
+            String action, Function<Channel, S> stub, Duration deadline, Function<S, A> work)
             throws Failure, InterruptedException {
-        return call(asked, () -> work.apply(within(stub.apply(bare), deadline)));
+        return call(action, () -> work.apply(withDeadline(stub.apply(bare), deadline)));
     }
 
-    /** Asks what the library has no stub for. */
-    <Q, A> A ask(String asked, MethodDescriptor<Q, A> method, Duration deadline, Q request)
+    /** Makes a call for which jetcd has no stub. */
+    <Q, A> A ask(String action, MethodDescriptor<Q, A> method, Duration deadline, Q request)
             throws Failure, InterruptedException {
         return call(
-                asked,
+                action,
                 () ->
                         ClientCalls.blockingUnaryCall(
                                 channel,
@@ -255,8 +257,8 @@ final class GrpcConnection implements AutoCloseable {
                                 request));
     }
 
-    /** Does something that may call, and tells what went wrong in words. */
-    <A> A call(String asked, Supplier<A> work) throws Failure, InterruptedException {
+    /** Runs a gRPC operation and converts its errors to failures. */
+    <A> A call(String action, Supplier<A> work) throws Failure, InterruptedException {
         long began = System.nanoTime();
         try {
             A answer = work.get();
@@ -264,49 +266,50 @@ final class GrpcConnection implements AutoCloseable {
             return answer;
         } catch (StatusRuntimeException e) {
             if (isUnsent(e) && !Thread.currentThread().isInterrupted()) {
-                return again(asked, work);
+                return retryUnsent(action, work);
             }
             if (Thread.interrupted()) {
-                throw new InterruptedException(asked);
+                throw new InterruptedException(action);
             }
-            throw words.of(asked, e, bridge.trouble());
+            throw explainer.of(action, e, bridge.trouble());
         } finally {
             long ms = (System.nanoTime() - began) / 1_000_000;
-            LOG.debug("{}: {} ms: {}", words.member(), ms, asked);
+            LOG.debug("{}: {} ms: {}", explainer.member(), ms, action);
         }
     }
 
     /**
-     * The connection ended before TLS had begun on it, as it does where a busy machine takes long
-     * to begin: nothing was asked yet, so that asking once more is safe for every call.
+     * Whether the connection closed during the TLS handshake, as can happen on a busy machine. The
+     * request was not sent, so any call is safe to retry.
      */
     private static boolean isUnsent(StatusRuntimeException e) {
-        String said = e.getStatus().getDescription();
+        String description = e.getStatus().getDescription();
         return e.getStatus().getCode() == Status.Code.UNAVAILABLE
-                && said != null
-                && said.startsWith("Connection closed while performing TLS negotiation");
+                && description != null
+                && description.startsWith("Connection closed while performing TLS negotiation");
     }
 
-    private <A> A again(String asked, Supplier<A> work) throws Failure, InterruptedException {
+    private <A> A retryUnsent(String action, Supplier<A> work)
+            throws Failure, InterruptedException {
         Countdown countdown = new Countdown(EtcdClient.CALL);
         while (true) {
             hurry();
-            // Until a new connection is begun, the channel answers with the end of the old one.
-            Thread.sleep(AGAIN);
+            // Until it reconnects, the channel keeps reporting the previous connection's error.
+            Thread.sleep(RETRY_DELAY);
             try {
                 return work.get();
             } catch (StatusRuntimeException e) {
                 if (Thread.interrupted()) {
-                    throw new InterruptedException(asked);
+                    throw new InterruptedException(action);
                 }
                 if (!isUnsent(e) || countdown.isOver()) {
-                    throw words.of(asked, e, bridge.trouble());
+                    throw explainer.of(action, e, bridge.trouble());
                 }
             }
         }
     }
 
-    private static <S extends AbstractStub<S>> S within(S stub, Duration deadline) {
+    private static <S extends AbstractStub<S>> S withDeadline(S stub, Duration deadline) {
         return stub.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
     }
 

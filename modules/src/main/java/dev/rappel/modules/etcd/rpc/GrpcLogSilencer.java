@@ -5,9 +5,9 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Keeps gRPC and Netty from writing to the console; what matters of it is in a failure. */
+/** Turns off the console logging of gRPC and Netty. Relevant errors are reported as failures. */
 final class GrpcLogSilencer {
-    // Held for good: java.util.logging forgets the level of a logger that nobody holds.
+    // Strong references: java.util.logging loses the level of a logger that is garbage collected.
     private static final Logger GRPC = Logger.getLogger("io.grpc");
     private static final Logger NETTY = Logger.getLogger("io.netty");
 

@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.rpc;
 import java.util.List;
 
 /**
- * A member as the cluster's list has it.
+ * An entry of the cluster's member list.
  *
  * @param name empty until the member has been started for the first time
  */

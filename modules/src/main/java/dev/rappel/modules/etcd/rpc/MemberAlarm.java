@@ -4,20 +4,21 @@ import io.etcd.jetcd.api.AlarmMember;
 import java.io.IOException;
 
 /**
- * An alarm of a member.
+ * An alarm raised for a member.
  *
- * @param member 0 where etcd does not know whose data is damaged
- * @param kind etcd's word, such as {@code NOSPACE} or {@code CORRUPT}
+ * @param member the member ID; 0 if etcd cannot tell which member is corrupt
+ * @param kind the alarm type, such as {@code NOSPACE} or {@code CORRUPT}
  */
 public record MemberAlarm(long member, String kind) {
     public static final String CORRUPT = "CORRUPT";
 
     private static final String NO_SPACE = "NOSPACE";
 
-    /** By its number: jetcd has no name for the worst. */
-    static MemberAlarm of(AlarmMember told) {
+    /** Recognizes CORRUPT by its number, because jetcd's enum lacks it. */
+    static MemberAlarm of(AlarmMember alarm) {
         return new MemberAlarm(
-                told.getMemberID(), told.getAlarmValue() == 2 ? CORRUPT : told.getAlarm().name());
+                alarm.getMemberID(),
+                alarm.getAlarmValue() == 2 ? CORRUPT : alarm.getAlarm().name());
     }
 
     /** Parses a key of the database's {@code alarm} bucket. */
@@ -25,18 +26,18 @@ public record MemberAlarm(long member, String kind) {
         return of(AlarmMember.parseFrom(stored));
     }
 
-    /** The member's id and the alarm, to be compared with later ones. */
+    /** Returns the member ID and alarm type, in a stable form that callers compare. */
     @Override
     public String toString() {
         return MemberStatus.hex(member) + " " + kind;
     }
 
-    /** Whether the database has reached its quota, and the cluster takes no writes. */
+    /** Whether the database has reached its quota, so that the cluster rejects writes. */
     public boolean isNoSpace() {
         return kind.equals(NO_SPACE);
     }
 
-    /** Whether its member's data is damaged, which no restart and no free space heals. */
+    /** Whether the member's data is corrupt, which neither a restart nor free space repairs. */
     public boolean isCorrupt() {
         return kind.equals(CORRUPT);
     }

@@ -6,18 +6,17 @@ import dev.rappel.modules.net.HttpConnection;
 import dev.rappel.modules.net.NettyBridge;
 import java.util.Optional;
 
-/** Makes connections for the few things that etcd tells only over plain HTTP. */
+/** Creates HTTP connections for the few etcd endpoints that have no gRPC equivalent. */
 final class MemberHttpConnections {
     private MemberHttpConnections() {}
 
-    /** Over the connection that the member's calls use. */
-    static HttpConnection beside(NettyBridge bridge, RpcFailureExplainer words, Endpoint endpoint) {
-        return new HttpConnection(bridge, server(endpoint), failures(words), () -> {});
+    /** Creates a connection that shares the bridge of the member's gRPC connection. */
+    static HttpConnection beside(
+            NettyBridge bridge, RpcFailureExplainer explainer, Endpoint endpoint) {
+        return new HttpConnection(bridge, server(endpoint), failures(explainer), () -> {});
     }
 
-    /**
-     * Makes a connection to an address that serves only HTTP; it is opened with the first request.
-     */
+    /** Creates a connection to a separate HTTP address. It is opened on the first request. */
     static HttpConnection apart(HostAccess host, Endpoint endpoint) {
         NettyBridge bridge =
                 new NettyBridge(
@@ -41,13 +40,13 @@ final class MemberHttpConnections {
                                 : Optional.empty());
     }
 
-    private static HttpConnection.Failures failures(RpcFailureExplainer words) {
+    private static HttpConnection.Failures failures(RpcFailureExplainer explainer) {
         return (path, why, trouble) ->
-                trouble.map(t -> words.unreachable("answer GET " + path, t))
+                trouble.map(t -> explainer.unreachable("answer GET " + path, t))
                         .orElseGet(() ->
                                 Failure.of(
                                                 Failure.Kind.FAILED,
-                                                words.member() + " did not answer GET " + path)
+                                                explainer.member() + " did not answer GET " + path)
                                         .why(why));
     }
 }

@@ -10,18 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status that a member gives of itself.
+ * The status that a member reports.
  *
- * @param id of the member, {@code cluster} of the cluster: the numbers that etcd prints in
- *     hexadecimal
- * @param version the server's
- * @param leader the member that leads; 0 when there is none
- * @param raftApplied the last log entry whose effect can be read
- * @param revision of the data
- * @param dbSize bytes, {@code dbInUse} of these in use
- * @param errors such as alarms, in etcd's words
- * @param storage the version of what is on disk; empty before 3.6 and until 3.6 has settled it
- * @param downgrade empty before 3.6, which does not tell
+ * @param id the member ID
+ * @param version the server version
+ * @param leader the leader's member ID; 0 if there is none
+ * @param raftApplied the index of the last applied log entry
+ * @param revision the current revision
+ * @param dbSize the database size in bytes, of which {@code dbInUse} are in use
+ * @param errors etcd's error messages, such as alarms
+ * @param storage the storage version; empty before 3.6 and until 3.6 has set it
+ * @param downgrade the downgrade status; empty before 3.6, which does not report it
  */
 public record MemberStatus(
         long id,
@@ -39,7 +38,10 @@ public record MemberStatus(
         Optional<String> storage,
         Optional<Downgrade> downgrade) {
 
-    /** A downgrade as the cluster knows it; {@code target} like 3.6, empty when it is off. */
+    /**
+     * The cluster's downgrade status. {@code target} is a version such as 3.6, or empty if
+     * disabled.
+     */
     public record Downgrade(boolean enabled, String target) {}
 
     private static final int STORAGE_VERSION = 11;
@@ -49,7 +51,7 @@ public record MemberStatus(
         errors = List.copyOf(errors);
     }
 
-    /** The same with what became known of a downgrade. */
+    /** Returns a copy with the given downgrade status. */
     public MemberStatus with(Downgrade known) {
         return new MemberStatus(
                 id,
@@ -72,7 +74,7 @@ public record MemberStatus(
         return leader != 0 && leader == id;
     }
 
-    /** The id of a member or cluster as etcd's tools print it. */
+    /** Formats a member or cluster ID as etcd's tools do. */
     public static String hex(long id) {
         return Long.toHexString(id);
     }
@@ -111,7 +113,8 @@ public record MemberStatus(
     }
 
     /**
-     * {@code DowngradeInfo}: enabled = 1, targetVersion = 2; what is false or empty is left out.
+     * Decodes {@code DowngradeInfo}: enabled = 1, targetVersion = 2. Fields with default values are
+     * absent.
      */
     private static Downgrade downgrade(ByteString bytes) throws IOException {
         CodedInputStream in = bytes.newCodedInput();

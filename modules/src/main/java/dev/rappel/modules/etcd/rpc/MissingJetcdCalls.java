@@ -8,8 +8,8 @@ import io.grpc.protobuf.ProtoUtils;
 import java.util.List;
 
 /**
- * Calls, and fields of calls, for which the library has no classes: what they carry is in fields
- * that it does not know. Their numbers are those of etcd's rpc.proto.
+ * gRPC calls and fields that jetcd lacks, encoded as protobuf unknown fields. The field numbers
+ * come from etcd's rpc.proto.
  */
 public final class MissingJetcdCalls {
     public static final MethodDescriptor<Empty, Empty> DOWNGRADE =
@@ -34,7 +34,7 @@ public final class MissingJetcdCalls {
                 .build();
     }
 
-    /** The request of {@link #DOWNGRADE}. */
+    /** Builds a {@link #DOWNGRADE} request. */
     static Empty downgrade(DowngradeAction action, String target) {
         return Empty.newBuilder()
                 .setUnknownFields(
@@ -48,13 +48,16 @@ public final class MissingJetcdCalls {
                 .build();
     }
 
-    /** Reads the answer of {@link #AUTH_STATUS}. */
+    /** Decodes an {@link #AUTH_STATUS} response. */
     static boolean isAuthEnabled(Empty answer) {
         List<Long> enabled = answer.getUnknownFields().getField(AUTH_ENABLED).getVarintList();
         return !enabled.isEmpty() && enabled.getLast() != 0;
     }
 
-    /** The members are to be listed as the quorum knows them; members before 3.5 pass over it. */
+    /**
+     * Returns the field that makes a member list request linearizable. Members before 3.5 ignore
+     * it.
+     */
     static UnknownFieldSet linearizable() {
         return number(MEMBERS_LINEARIZABLE, 1);
     }

@@ -1,9 +1,9 @@
 package dev.rappel.modules.etcd.rpc;
 
 /**
- * The cluster's state in the answer to a read.
+ * The header values of a read response.
  *
- * @param revision of the data
- * @param term the member's; it grows with every election
+ * @param revision the current revision
+ * @param term the member's Raft term, which increases with every election
  */
 public record RevisionAndTerm(long revision, long term) {}

@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Turns the error of a call into a failure: a typed reason for code, and text for people. */
+/** Converts a gRPC error into a failure with a typed reason and a readable message. */
 final class RpcFailureExplainer {
-    /** The beginning of Java's message for a certificate that is too old. */
+    /** The prefix of Java's message for an expired certificate. */
     private static final String EXPIRED = "NotAfter:";
 
     private final String host;
@@ -27,14 +27,16 @@ final class RpcFailureExplainer {
     }
 
     /**
-     * @param asked what was asked for, after {@code did not}: {@code tell its status}
-     * @param trouble why the connection could not be made, where that is so
+     * Converts the error of a call.
+     *
+     * @param action the action, to follow {@code did not}, such as {@code report its status}
+     * @param connectFailure the failure to connect, if any
      */
-    Failure of(String asked, StatusRuntimeException thrown, Optional<Failure> trouble) {
+    Failure of(String action, StatusRuntimeException thrown, Optional<Failure> connectFailure) {
         Status.Code code = thrown.getStatus().getCode();
-        String what = member() + " did not " + asked;
-        if (trouble.isPresent() && code == Status.Code.UNAVAILABLE) {
-            return unreachable(asked, trouble.get());
+        String what = member() + " did not " + action;
+        if (connectFailure.isPresent() && code == Status.Code.UNAVAILABLE) {
+            return unreachable(action, connectFailure.get());
         }
         Optional<Throwable> tls = tls(thrown);
         if (tls.isPresent()) {
@@ -47,13 +49,13 @@ final class RpcFailureExplainer {
                     .help(tlsHelp(tls.get()))
                     .cause(thrown);
         }
-        String said = Optional.ofNullable(thrown.getStatus().getDescription()).orElse("");
-        Failure.Reason reason = reason(code, said);
+        String description = Optional.ofNullable(thrown.getStatus().getDescription()).orElse("");
+        Failure.Reason reason = reason(code, description);
         Failure explained =
                 switch (code) {
                     case DEADLINE_EXCEEDED ->
                             Failure.of(Failure.Kind.FAILED, what)
-                                    .why("no answer in time")
+                                    .why("timed out")
                                     .help(
                                             "check whether the cluster has a leader, and the member's"
                                                     + " journal")
@@ -61,29 +63,28 @@ final class RpcFailureExplainer {
                     case UNAVAILABLE ->
                             Failure.of(Failure.Kind.FAILED, what)
                                     .why(
-                                            said.isEmpty() || said.contains("io exception")
-                                                    ? "the connection ended" + underneath(thrown)
-                                                    : said)
+                                            description.isEmpty()
+                                                            || description.contains("io exception")
+                                                    ? "the connection was closed"
+                                                            + causeSuffix(thrown)
+                                                    : description)
                                     .help(
                                             endpoint.tls().isPresent()
-                                                    ? "check whether the member runs and accepts the"
-                                                            + " client's"
-                                                            + " certificate: its journal tells"
-                                                    : "check whether the member runs, and whether it"
-                                                            + " asks for TLS")
+                                                    ? "check in the member's journal that it is running and accepts the client certificate"
+                                                    : "check whether the member is running, and whether it requires TLS")
                                     .cause(thrown);
                     case UNAUTHENTICATED, PERMISSION_DENIED ->
                             Failure.of(Failure.Kind.REFUSED, what)
-                                    .why(said)
+                                    .why(description)
                                     .help(AuthStatus.TELL_WHO)
                                     .cause(thrown);
                     default -> {
                         Failure failure =
                                 Failure.of(Failure.Kind.FAILED, what)
-                                        .why(said.isEmpty() ? word(code) : said)
+                                        .why(description.isEmpty() ? codeName(code) : description)
                                         .cause(thrown);
                         yield reason.equals(EtcdError.USER_EMPTY)
-                                ? failure.help("authentication is on: " + AuthStatus.TELL_WHO)
+                                ? failure.help("authentication is enabled: " + AuthStatus.TELL_WHO)
                                 : failure;
                     }
                 };
@@ -109,22 +110,25 @@ final class RpcFailureExplainer {
         };
     }
 
-    /** A host is lost only when the connection to it is; a member that is away is a finding. */
-    Failure unreachable(String asked, Failure cause) {
+    /**
+     * Reports a failure to connect. Only a lost SSH connection makes the host unreachable; a
+     * stopped member is an ordinary failure.
+     */
+    Failure unreachable(String action, Failure cause) {
         Failure.Kind kind =
                 cause.kind() == Failure.Kind.UNREACHABLE ? cause.kind() : Failure.Kind.FAILED;
-        return Failure.of(kind, member() + " did not " + asked)
+        return Failure.of(kind, member() + " did not " + action)
                 .why(cause.getMessage())
-                .help("check whether the member runs: systemctl status, and its unit's name")
+                .help("check the unit name, and that the member is running: systemctl status")
                 .evidence(cause.evidence())
                 .cause(cause);
     }
 
-    private static String word(Status.Code code) {
+    private static String codeName(Status.Code code) {
         return code.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static String underneath(Throwable thrown) {
+    private static String causeSuffix(Throwable thrown) {
         Throwable cause = thrown.getCause();
         return cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage();
     }
@@ -145,7 +149,7 @@ final class RpcFailureExplainer {
         String message = String.valueOf(tls.getMessage());
         if (message.contains("unable to find valid certification path")
                 || message.contains("PKIX path")) {
-            return "the member's certificate is from an authority that is not trusted here";
+            return "the member's certificate is signed by an untrusted CA";
         } else if (message.contains("not an SSL/TLS record")) {
             return "the member answers without TLS";
         } else if (message.startsWith(EXPIRED)) {
@@ -153,7 +157,7 @@ final class RpcFailureExplainer {
         } else if (message.contains("alert: certificate_expired")) {
             return "the client's certificate has expired";
         } else if (message.contains("alert: unknown_ca")) {
-            return "the member does not know the authority of the client's certificate";
+            return "the member does not trust the CA of the client's certificate";
         } else if (message.contains("handshake timed out")) {
             return "the member accepts connections, but does not answer";
         }
@@ -163,23 +167,21 @@ final class RpcFailureExplainer {
     private String tlsHelp(Throwable tls) {
         String message = String.valueOf(tls.getMessage());
         if (message.contains("alert: certificate_expired")) {
-            return "renew it: the file that etcd_client_cert names, or the member's cert-file where"
-                    + " it is not set";
+            return "renew the file in etcd_client_cert, or the member's cert-file if that is not set";
         } else if (message.contains("No subject alternative")
                 || message.contains("No name matching")) {
-            return "reach it under a name of its certificate: set etcd_endpoint";
+            return "set etcd_endpoint to a name that its certificate is valid for";
         } else if (message.contains("bad_certificate")
                 || message.contains("certificate_required")
                 || message.contains("alert: unknown_ca")) {
-            return "set etcd_client_cert and etcd_client_key to those of a client that the member's"
-                    + " trusted-ca-file knows";
+            return "set etcd_client_cert and etcd_client_key to a certificate signed by the member's trusted-ca-file, and its key";
         } else if (message.contains("not an SSL/TLS record")) {
-            return "set etcd_endpoint, with http://";
+            return "set etcd_endpoint to an http:// URL";
         } else if (message.startsWith(EXPIRED)) {
-            return "renew it: the file that its configuration names as cert-file";
+            return "renew the member's cert-file";
         } else if (message.contains("handshake timed out")) {
-            return "check whether it hangs: its journal, and the load of its host";
+            return "check its journal and the load on its host to see whether it hangs";
         }
-        return "set etcd_client_cacert to the authority of the member's certificate";
+        return "set etcd_client_cacert to the CA that signed the member's certificate";
     }
 }

@@ -6,7 +6,9 @@ import dev.rappel.engine.text.Failure;
 public enum RpcReason implements Failure.Reason {
     /** The connection was accepted, but the call or the TLS handshake was not answered in time. */
     TIMEOUT,
-    /** The connection ended. Under TLS 1.3 a rejected client certificate can look like this. */
+    /**
+     * The connection was closed. Under TLS 1.3 a rejected client certificate can look like this.
+     */
     CONNECTION_CLOSED,
     /** The TLS handshake failed, or the certificates for it are unusable. */
     TLS,

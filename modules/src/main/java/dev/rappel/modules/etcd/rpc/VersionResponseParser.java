@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
 
-/** The answer to {@code GET /version}. */
+/** Parses the response to {@code GET /version}. */
 final class VersionResponseParser {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -1,11 +1,11 @@
 /**
- * Calls to one etcd member over gRPC, through the connection of the host it lives on.
+ * A gRPC client for one etcd member, tunnelled through the connection to its host.
  *
- * <p>No call goes over a local port that others could use, each has a deadline, and each failure
- * names the member, what it was asked and why that did not work. What the generated stubs lack
- * (Downgrade, AuthStatus, the newer fields of Status) is written by hand.
+ * <p>No local port is opened, every call has a deadline, and every failure names the member, the
+ * request and the cause. Calls and fields that the generated stubs lack (Downgrade, AuthStatus,
+ * newer Status fields) are encoded manually.
  *
- * <p>Must not know clusters, inventories or tasks: one member, one call.
+ * <p>Must not depend on clusters, inventories or tasks.
  */
 @NullMarked
 package dev.rappel.modules.etcd.rpc;

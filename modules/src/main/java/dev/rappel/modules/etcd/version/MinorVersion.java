@@ -4,37 +4,41 @@ import dev.rappel.engine.value.VersionNumber;
 import java.util.Optional;
 
 /**
- * A minor version of etcd, such as 3.6: what configuration, data and clusters are told apart by.
+ * A minor version of etcd, such as 3.6, which determines the compatibility of options, data and
+ * members.
  */
 public record MinorVersion(long major, long minor) implements Comparable<MinorVersion> {
     private static final MinorVersion NEWEST = new MinorVersion(3, 7);
 
-    /** The minor version of a whole version. */
+    /** Returns the minor version of a full version. */
     public static MinorVersion of(VersionNumber version) {
         return new MinorVersion(version.major(), version.minor());
     }
 
-    /** Reads {@code 3.6} or {@code 3.6.14}; empty for anything else. */
+    /** Parses {@code 3.6} or {@code 3.6.14}; empty for anything else. */
     public static Optional<MinorVersion> parse(String text) {
         return VersionNumber.parse(text).filter(v -> v.parts().size() >= 2).map(MinorVersion::of);
     }
 
-    /** Whether the two are one step apart. */
+    /** Whether the two minor versions are adjacent. */
     public boolean isNextTo(MinorVersion other) {
         return major == other.major && Math.abs(minor - other.minor) == 1;
     }
 
-    /** The one that comes after it. */
+    /** Returns the next minor version. */
     public MinorVersion next() {
         return new MinorVersion(major, minor + 1);
     }
 
-    /** The neighbour on the way to another one, or this one where it is that. */
+    /**
+     * Returns the adjacent version in the direction of {@code other}, or this one if they are
+     * equal.
+     */
     public MinorVersion towards(MinorVersion other) {
         return new MinorVersion(major, minor + Integer.signum(other.compareTo(this)));
     }
 
-    /** The shipped playbook that brings a cluster back to this one after a downgrade. */
+    /** Returns the bundled playbook that rolls a downgraded cluster back to this version. */
     public String playbookBack() {
         return equals(NEWEST) ? "etcd-downgrade-cancel.yml" : "etcd-back-to-" + this + ".yml";
     }

@@ -1,7 +1,7 @@
 /**
- * Versions of etcd, by the minor: what a cluster goes up or down by.
+ * etcd's minor versions, the unit of upgrades and downgrades.
  *
- * <p>Must not know hosts, configuration or clusters.
+ * <p>Must not depend on hosts, configuration or clusters.
  */
 @NullMarked
 package dev.rappel.modules.etcd.version;

@@ -62,7 +62,7 @@ final class DownTo34Test {
                 assertThat(verdict)
                         .isInstanceOfSatisfying(
                                 GuardVerdict.Denied.class,
-                                d -> assertThat(d.why()).isEqualTo(host + " leads the cluster"));
+                                d -> assertThat(d.why()).isEqualTo(host + " is the leader"));
             } else {
                 assertThat(verdict).as(host).isInstanceOf(GuardVerdict.Allowed.class);
             }

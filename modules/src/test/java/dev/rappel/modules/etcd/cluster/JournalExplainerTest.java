@@ -45,7 +45,7 @@ final class JournalExplainerTest {
         Failure failure =
                 JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
         assertThat(failure.why()).endsWith("discovery failed: version \"3.7.0\" is not supported");
-        assertThat(failure.help()).contains("called the downgrade off");
+        assertThat(failure.help()).contains("has been cancelled");
     }
 
     @Test
@@ -58,7 +58,7 @@ final class JournalExplainerTest {
         assertThat(help)
                 .startsWith("a downgrade is enabled")
                 .contains("etcdctl downgrade cancel")
-                .doesNotContain("no downgrade");
+                .doesNotContain("never enabled");
     }
 
     /** A 3.4 has no downgrade to be enabled: the option alone lets it start. */
@@ -104,7 +104,7 @@ final class JournalExplainerTest {
                                 + store
                                 + "\"}",
                         "panic: detected disallowed v2 WAL for stage --v2-deprecation=write-only")) {
-            assertThat(help(line)).contains("keys of etcd 2", "put the 3.5 back");
+            assertThat(help(line)).contains("v2 keys", "reinstall 3.5");
         }
     }
 
@@ -118,7 +118,7 @@ final class JournalExplainerTest {
                 new ScriptResult(4, "flanneld.service\nwhy it ran before\npanic: no lease\n", "");
         assertThat(JournalExplainer.failure("h1", "etcd.service", reply))
                 .hasMessage(
-                        "flanneld.service on h1 does not serve: it ran before: panic: no lease");
+                        "flanneld.service on h1 is not serving: it ran before: panic: no lease");
     }
 
     @Test
@@ -168,6 +168,6 @@ final class JournalExplainerTest {
                                 new ScriptResult(
                                         3, "why it ended right after its start\npanic: oh\n", "")))
                 .hasMessage(
-                        "etcd.service on n2 does not serve: it ended right after its start: panic: oh");
+                        "etcd.service on n2 is not serving: it ended right after its start: panic: oh");
     }
 }

@@ -113,7 +113,7 @@ final class MemberConnectorTest {
             assertThatThrownBy(() -> RunningMemberOptions.of(host, "etcd"))
                     .isInstanceOfSatisfying(
                             Failure.class,
-                            f -> assertThat(f.why()).contains("no etcd is among its processes"));
+                            f -> assertThat(f.why()).contains("has no etcd process"));
             log.destroy();
         }
     }

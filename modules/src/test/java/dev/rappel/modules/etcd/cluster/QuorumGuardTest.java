@@ -56,7 +56,7 @@ final class QuorumGuardTest {
         assertThat(QuorumGuard.judge(cluster(3, 1), "h1"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
-                        denied -> assertThat(denied.why()).isEqualTo("h1 leads the cluster"));
+                        denied -> assertThat(denied.why()).isEqualTo("h1 is the leader"));
         assertThat(QuorumGuard.isToHandOver(cluster(3, 1), "h1")).isTrue();
     }
 
@@ -81,7 +81,7 @@ final class QuorumGuardTest {
                         List.of(),
                         Optional.empty()));
         List<ClusterProblem> found = ClusterHealthCheck.findings(new ClusterState(seen, Map.of()));
-        assertThat(ClusterProblem.seen(found)).startsWith("h3: it has lost its data");
+        assertThat(ClusterProblem.seen(found)).startsWith("h3: lost its data");
         assertThat(ClusterProblem.help(found))
                 .contains("etcdctl member remove 3")
                 .doesNotContain("-l");
@@ -224,7 +224,7 @@ final class QuorumGuardTest {
                                         Optional.empty())),
                         Map.of());
         assertThat(ClusterProblem.seen(ClusterHealthCheck.findings(state)))
-                .isEqualTo("the cluster: no member with a vote is on a host of this play");
+                .isEqualTo("the cluster: no voting member is on a host of this play");
     }
 
     @Test
@@ -247,28 +247,28 @@ final class QuorumGuardTest {
         assertThat(
                         ClusterProblem.seen(
                                 ClusterHealthCheck.findings(new ClusterState(seen, Map.of()))))
-                .contains("the member h3", "on no host of this play", "h2: alarm NOSPACE");
+                .contains("member h3", "not on any host of this play", "h2: alarm NOSPACE");
     }
 
     @Test
     void a_host_whose_member_was_removed_gets_a_new_one_only_when_no_downgrade_is_on() {
         assertThat(helpForStranger(cluster(3, 1)))
                 .isEqualTo(
-                        "leave it out with -l 'all:!h4', or make a member of it: etcd-replace-member.yml");
+                        "exclude it with -l 'all:!h4', or add it as a member: etcd-replace-member.yml");
         assertThat(helpForStranger(lowering()))
                 .isEqualTo(
-                        "leave it out with -l 'all:!h4', or once the downgrade is over, or called off"
-                                + " with etcd-downgrade-cancel.yml, make a member of it: etcd-replace-member.yml");
+                        "exclude it with -l 'all:!h4', or once the downgrade is finished, or cancelled"
+                                + " with etcd-downgrade-cancel.yml, add it as a member: etcd-replace-member.yml");
     }
 
     @Test
     void a_member_with_damaged_data_is_replaced_only_when_no_downgrade_is_on() {
         MemberAlarm damage = new MemberAlarm(1, MemberAlarm.CORRUPT);
-        String replace = "replace that member, for its data does not heal: etcdctl member remove";
+        String replace =
+                "replace that member, because its data cannot be repaired: etcdctl member remove";
         assertThat(helpForAlarm(cluster(3, 2), damage)).startsWith(replace);
         assertThat(helpForAlarm(lowering(), damage))
-                .startsWith(
-                        "call the downgrade off first: etcdctl downgrade cancel; then " + replace)
+                .startsWith("cancel the downgrade first: etcdctl downgrade cancel; then " + replace)
                 .endsWith("only then etcdctl alarm disarm");
     }
 

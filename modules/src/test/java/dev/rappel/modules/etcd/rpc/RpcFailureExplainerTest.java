@@ -17,7 +17,7 @@ final class RpcFailureExplainerTest {
         Endpoint endpoint =
                 new Endpoint("127.0.0.1", 2379, "127.0.0.1", Optional.empty(), Optional.empty());
         return new RpcFailureExplainer("h1", endpoint)
-                .of("tell its status", status.asRuntimeException(), Optional.empty());
+                .of("report its status", status.asRuntimeException(), Optional.empty());
     }
 
     private static String help(Status status) {
@@ -39,7 +39,7 @@ final class RpcFailureExplainerTest {
     @Test
     void a_client_whose_certificate_the_member_refuses_is_told_which_one_it_is() {
         assertThat(helpAfter("(certificate_expired) Received fatal alert: certificate_expired"))
-                .startsWith("renew it: the file that etcd_client_cert names");
+                .startsWith("renew the file in etcd_client_cert");
         assertThat(helpAfter("(unknown_ca) Received fatal alert: unknown_ca"))
                 .startsWith("set etcd_client_cert ");
     }

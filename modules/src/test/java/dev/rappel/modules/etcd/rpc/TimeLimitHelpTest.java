@@ -11,7 +11,7 @@ final class TimeLimitHelpTest {
     @Test
     void only_a_limit_that_was_reached_is_to_be_longer() {
         Failure late = named(Status.DEADLINE_EXCEEDED);
-        assertThat(late.why()).isEqualTo("it was not done after 600s");
+        assertThat(late.why()).isEqualTo("timed out after 600s");
         assertThat(late.help()).endsWith("-e etcd_hash_timeout=1h");
         assertThat(named(Status.UNAVAILABLE).why()).isEqualTo("away");
     }
