@@ -14,17 +14,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes a translation into the files. Files of packages are never touched, nor is what a shell
- * parses: a drop-in says it over them. What is only added goes into that drop-in too, as variables,
- * because etcd takes those as well as flags and no file of the user's has to change.
+ * Computes the file edits for a configuration change. Files owned by a package or parsed by a shell
+ * are never edited; a systemd drop-in overrides them. New options also go into the drop-in, as
+ * environment variables, so that the user's files need not change.
  */
 final class ConfigFileRewriter {
     /**
-     * After the drop-ins of people, numbered or made by {@code systemctl edit}: the last one wins.
+     * Sorts after numbered drop-ins and that of {@code systemctl edit}, because the last one wins.
      */
     static final String DROP_IN = "zz-rappel.conf";
 
-    /** The line that ends a document of YAML; what follows it is another one. */
+    /** The YAML end-of-document marker. Text appended after it would start a new document. */
     private static final Pattern END_OF_YAML = Pattern.compile("(?m)^\\.\\.\\.\\s*\\z");
 
     private static final String HEADING = "# Written by rappel.\n";
@@ -60,20 +60,20 @@ final class ConfigFileRewriter {
             }
         }
         if (hidden) {
-            overTheWrapper();
+            bypassWrapper();
         }
-        overPackages();
+        overridePackagedUnits();
         if (config.configFile().isPresent()) {
-            added.forEach(this::intoMapping);
+            added.forEach(this::addToMapping);
         } else {
             config.source()
                     .manifest()
-                    .ifPresentOrElse(manifest -> edit(manifest.add(added)), this::overTheUnit);
+                    .ifPresentOrElse(manifest -> edit(manifest.add(added)), this::addToUnit);
         }
     }
 
-    /** Adds a key to the mapping that it belongs to; an empty one gives way to a new one. */
-    private void intoMapping(ReplacementOption given) {
+    /** Adds a key to its parent mapping, or removes an empty parent so that it can be recreated. */
+    private void addToMapping(ReplacementOption given) {
         sibling(given.key())
                 .ifPresentOrElse(
                         other -> edit(List.of(other.before(line(given)))),
@@ -82,8 +82,8 @@ final class ConfigFileRewriter {
                                         .forEach(key -> edit(key.rewrite(List.of()))));
     }
 
-    /** Adds options to the unit, and takes variables from it that would come before them. */
-    private void overTheUnit() {
+    /** Adds the new options to the drop-in, and unsets the variables that would override them. */
+    private void addToUnit() {
         unset();
         added.forEach(given ->
                 lines.add(
@@ -118,8 +118,8 @@ final class ConfigFileRewriter {
         all.forEach(e -> edits.computeIfAbsent(e.path(), _ -> new ArrayList<>()).add(e));
     }
 
-    /** The whole command line of the process, translated, instead of the shell around it. */
-    private void overTheWrapper() {
+    /** Replaces the wrapper script with the translated command line of the running process. */
+    private void bypassWrapper() {
         Optional<ConfigSources.Running> process = config.source().process();
         if (!config.wrapper() || process.isEmpty()) {
             trouble =
@@ -127,15 +127,14 @@ final class ConfigFileRewriter {
                             new Refusal(
                                     "the command line",
                                     config.source().unit(),
-                                    "its flags come from a variable whose text cannot be edited"
-                                            + " safely",
+                                    "its flags come from a variable whose value cannot be edited safely",
                                     "put its flags into ExecStart, or into a variable without"
                                             + " escaped quotes, and try again"));
             return;
         }
         heading =
                 "# Starts etcd itself, without "
-                        + started()
+                        + currentWrapper()
                         + ", since etcd changed its version (rappel).\n";
         lines.add("ExecStart=");
         List<String> words = new ArrayList<>();
@@ -147,12 +146,12 @@ final class ConfigFileRewriter {
         }
         lines.add("ExecStart=" + String.join(" \\\n  ", words));
         unsetShadowed();
-        surroundings(process.get());
+        preserveWrapperContext(process.get());
     }
 
     /**
-     * Takes variables away that the unit has and the shell gave etcd in another way: as a flag
-     * beside its variable, etcd refuses the two.
+     * Unsets the unit's variables that the wrapper passed as flags, because etcd rejects an option
+     * given both ways.
      */
     private void unsetShadowed() {
         Set<String> given = UnitEnvironment.of(config.source(), units()).values().keySet();
@@ -174,8 +173,8 @@ final class ConfigFileRewriter {
                 .toList();
     }
 
-    /** The script or the shell that the unit has started so far. */
-    private String started() {
+    /** Returns the wrapper that the unit currently starts. */
+    private String currentWrapper() {
         return config.source().unitFiles().stream()
                 .map(f -> execs(ParsedUnitFile.of(f.path(), f.text())))
                 .flatMap(String::lines)
@@ -185,8 +184,8 @@ final class ConfigFileRewriter {
                 .orElse("the shell around it");
     }
 
-    /** Keeps the rest of the environment from a shell that is not started any more. */
-    private void surroundings(ConfigSources.Running process) {
+    /** Preserves the environment, working directory and user that the removed wrapper provided. */
+    private void preserveWrapperContext(ConfigSources.Running process) {
         List<ParsedUnitFile> units = units();
         process.environment().stream()
                 .filter(v -> v.startsWith("GO") || v.startsWith("ETCD_UNSUPPORTED_ARCH="))
@@ -203,16 +202,17 @@ final class ConfigFileRewriter {
         }
     }
 
-    /** Puts changes of a package's unit into the drop-in. */
-    private void overPackages() {
+    /** Moves edits of a package-owned unit file into the drop-in. */
+    private void overridePackagedUnits() {
         for (ConfigSources.TextFile file : config.source().unitFiles()) {
-            List<TextEdit> here = edits.get(file.path());
-            if (here == null || !ConfigSources.isPackaged(file.path())) {
+            List<TextEdit> fileEdits = edits.get(file.path());
+            if (fileEdits == null || !ConfigSources.isPackaged(file.path())) {
                 continue;
             }
             edits.remove(file.path());
             ParsedUnitFile old = ParsedUnitFile.of(file.path(), file.text());
-            ParsedUnitFile now = ParsedUnitFile.of(file.path(), TextEdit.apply(file.text(), here));
+            ParsedUnitFile now =
+                    ParsedUnitFile.of(file.path(), TextEdit.apply(file.text(), fileEdits));
             String before = execs(old);
             String after = execs(now);
             if (!before.equals(after)) {
@@ -246,9 +246,9 @@ final class ConfigFileRewriter {
 
     List<FileChange> files() {
         List<FileChange> files = new ArrayList<>();
-        edits.forEach((path, here) -> {
+        edits.forEach((path, fileEdits) -> {
             String before = config.text(path).orElse("");
-            files.add(new FileChange(path, before, TextEdit.apply(before, here)));
+            files.add(new FileChange(path, before, TextEdit.apply(before, fileEdits)));
         });
         config.configFile().ifPresent(path -> addKeys(files, path));
         if (!lines.isEmpty()) {
@@ -269,22 +269,22 @@ final class ConfigFileRewriter {
         }
         if (!sections.isEmpty()) {
             String indent = indent();
-            StringBuilder more = new StringBuilder();
+            StringBuilder addition = new StringBuilder();
             sections.forEach((section, keys) -> {
                 String own = section.isEmpty() ? indent : indent + "  ";
-                more.append(section.isEmpty() ? "" : indent + section + ":\n");
-                keys.forEach(key -> more.append(own).append(key).append('\n'));
+                addition.append(section.isEmpty() ? "" : indent + section + ":\n");
+                keys.forEach(key -> addition.append(own).append(key).append('\n'));
             });
-            addTo(files, path, config.text(path).orElse(""), more.toString());
+            addTo(files, path, config.text(path).orElse(""), addition.toString());
         }
     }
 
-    /** A key with its value, as it stands in its mapping. */
+    /** Formats a {@code key: value} line without the parent mapping's name. */
     private static String line(ReplacementOption given) {
         return given.key().substring(given.key().indexOf('.') + 1) + ": " + given.yaml();
     }
 
-    /** A key of the mapping that another one belongs to; empty for the file's own keys. */
+    /** Returns an existing key in the same nested mapping; empty for a top-level key. */
     private Optional<SettingLocation.FileKey> sibling(String key) {
         String section = key.substring(0, key.indexOf('.') + 1);
         return section.isEmpty()
@@ -299,7 +299,7 @@ final class ConfigFileRewriter {
                 .map(SettingLocation.FileKey.class::cast);
     }
 
-    /** The blanks before each of the configuration file's own keys; there are none as a rule. */
+    /** Returns the indentation of the configuration file's top-level keys, usually none. */
     private String indent() {
         return keys().filter(key -> !key.key().contains("."))
                 .map(key -> key.entry().indent())
@@ -308,44 +308,45 @@ final class ConfigFileRewriter {
     }
 
     private void addToDropIn(List<FileChange> files) {
-        String more = String.join("\n", lines) + "\n";
-        Optional<String> there = config.text(dropIn);
-        if (there.isPresent()) {
-            addTo(files, dropIn, there.get(), heading.equals(HEADING) ? more : heading + more);
+        String addition = String.join("\n", lines) + "\n";
+        Optional<String> existing = config.text(dropIn);
+        if (existing.isPresent()) {
+            addTo(
+                    files,
+                    dropIn,
+                    existing.get(),
+                    heading.equals(HEADING) ? addition : heading + addition);
         } else {
-            files.add(new FileChange(dropIn, "", heading + "[Service]\n" + more));
+            files.add(new FileChange(dropIn, "", heading + "[Service]\n" + addition));
         }
     }
 
-    private static void addTo(List<FileChange> files, String path, String before, String more) {
+    private static void addTo(List<FileChange> files, String path, String before, String addition) {
         for (int i = 0; i < files.size(); i++) {
             FileChange file = files.get(i);
             if (file.path().equals(path)) {
-                files.set(i, new FileChange(path, before, joined(file.after(), more)));
+                files.set(i, new FileChange(path, before, joined(file.after(), addition)));
                 return;
             }
         }
-        files.add(new FileChange(path, before, joined(before, more)));
+        files.add(new FileChange(path, before, joined(before, addition)));
     }
 
-    private static String joined(String text, String more) {
+    private static String joined(String text, String addition) {
         Matcher end = END_OF_YAML.matcher(text);
         if (end.find()) {
-            return text.substring(0, end.start()) + more + end.group();
+            return text.substring(0, end.start()) + addition + end.group();
         }
-        return text.isEmpty() || text.endsWith("\n") ? text + more : text + "\n" + more;
+        return text.isEmpty() || text.endsWith("\n") ? text + addition : text + "\n" + addition;
     }
 
-    /**
-     * Every option that counts afterwards, as flags; without those whose value only systemd can
-     * tell.
-     */
+    /** Returns the resulting options as flags, omitting values that only systemd can expand. */
     List<String> flags() {
         List<String> flags = new ArrayList<>();
         boolean file = config.configFile().isPresent();
         for (ConfigTranslator.Outcome outcome : outcomes) {
             ConfigSetting.Form form = outcome.setting().form();
-            // The program ignores a variable that is empty or not known to it, but not such a flag.
+            // etcd ignores an empty or unknown variable, but would reject the equivalent flag.
             boolean counts =
                     form == ConfigSetting.Form.FLAG
                             || (!file

@@ -1,13 +1,12 @@
 package dev.rappel.modules.etcd.config;
 
 /**
- * One option as a member is told it.
+ * One occurrence of an option in a member's configuration.
  *
- * @param name by the name of the flag, whatever form it stands in
- * @param value as the member gets it, as far as that can be told without systemd; a flag without
- *     value is {@code true}
- * @param form how it is given
- * @param place where it stands
+ * @param name the flag name, regardless of the form
+ * @param value the value, expanded as far as possible without systemd; {@code true} for a bare flag
+ * @param form how it is set
+ * @param place where it is set
  */
 public record ConfigSetting(String name, String value, Form form, SettingLocation place) {
     /** The form in which an option is given. */
@@ -17,7 +16,7 @@ public record ConfigSetting(String name, String value, Form form, SettingLocatio
         KEY
     }
 
-    /** The setting as people would write it. */
+    /** Formats the setting in the syntax of its form. */
     public String written() {
         return switch (form) {
             case FLAG -> "--" + name + "=" + value;

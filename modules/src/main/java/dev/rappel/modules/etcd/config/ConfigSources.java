@@ -5,17 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The texts that a member's configuration is read from.
+ * The files and process state that a member's configuration is read from.
  *
  * @param unit the unit's full name
  * @param unitFiles the unit file and then its drop-ins, in systemd's order
- * @param environmentFiles those that the unit names and that exist, in its order
- * @param configFiles the YAML files that may be named by a flag or variable, by path
- * @param process the running member; empty when it does not run
- * @param specifiers what the unit's specifiers stand for on this host, such as {@code H}
- * @param links where files lie that are named otherwise, by the names that are used
- * @param scripts those that the running member was started by, and what they read
- * @param manifest that of the static pod which runs the member; empty where a unit does
+ * @param environmentFiles the unit's environment files that exist, in order
+ * @param configFiles the content of candidate YAML configuration files, by path
+ * @param process the running member; empty if it is stopped
+ * @param specifiers the values of systemd specifiers such as {@code H} on this host
+ * @param links resolved symbolic links, by the path used in the configuration
+ * @param scripts the scripts that started the running member, and the files they source
+ * @param manifest the static pod manifest; empty if a unit runs the member
  */
 public record ConfigSources(
         String unit,
@@ -27,18 +27,18 @@ public record ConfigSources(
         Map<String, String> links,
         List<String> scripts,
         Optional<ParsedPodManifest> manifest) {
-    /** Whether a package brings the file, and would bring it anew over what was edited there. */
+    /** Whether a package owns the file, so that an update would overwrite any edit. */
     static boolean isPackaged(String path) {
         return path.startsWith("/usr/lib/") || path.startsWith("/lib/");
     }
 
     /**
-     * A member as it runs, which tells what the shell or program around it gave it.
+     * The running process, which reveals the options that a wrapper passed to it.
      *
-     * @param command its command line, the program first
-     * @param environment those of its variables that configure it, {@code NAME=value}
-     * @param folder where it was started
-     * @param owner its user and group by their numbers, {@code 0:0}
+     * @param command the command line, starting with the binary
+     * @param environment the relevant variables, as {@code NAME=value}
+     * @param folder the working directory
+     * @param owner the UID and GID, such as {@code 0:0}
      */
     public record Running(
             List<String> command, List<String> environment, String folder, String owner) {
@@ -48,7 +48,6 @@ public record ConfigSources(
         }
     }
 
-    /** One file. */
     public record TextFile(String path, String text) {}
 
     public ConfigSources {
@@ -60,7 +59,7 @@ public record ConfigSources(
         scripts = List.copyOf(scripts);
     }
 
-    /** Makes sources of files that all lie where they are said to be. */
+    /** Creates sources without symbolic links, scripts or a pod manifest. */
     public ConfigSources(
             String unit,
             List<TextFile> unitFiles,
@@ -80,7 +79,7 @@ public record ConfigSources(
                 Optional.empty());
     }
 
-    /** Whether a program is a script, which may have the name of the one that it starts. */
+    /** Whether the executable is a wrapper script, which may itself be named {@code etcd}. */
     boolean isScript(String program) {
         return scripts.contains(links.getOrDefault(program, program));
     }

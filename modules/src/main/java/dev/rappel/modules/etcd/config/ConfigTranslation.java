@@ -3,12 +3,12 @@ package dev.rappel.modules.etcd.config;
 import java.util.List;
 
 /**
- * A configuration, brought to another minor.
+ * The result of translating a configuration to another minor version.
  *
- * @param rewrites what changes and why, in the order of the configuration
- * @param refusals what cannot be brought there; when there are any, no file may be changed
+ * @param rewrites the option changes, in configuration order
+ * @param refusals the options that cannot be translated; if there are any, no file may be changed
  * @param files the files that change
- * @param flags every option that counts then, as flags: for the new program to judge
+ * @param flags the resulting options as flags, for the new binary to validate
  */
 public record ConfigTranslation(
         List<Rewrite> rewrites,
@@ -16,12 +16,12 @@ public record ConfigTranslation(
         List<FileChange> files,
         List<String> flags) {
     /**
-     * One option that changes.
+     * A change to one option.
      *
-     * @param path the file it stands in; empty for one that is added
-     * @param from as it is written; empty for one that is added
-     * @param to as it will be written; empty for one that is left out
-     * @param why in words for people
+     * @param path the file that sets it; empty if it is added
+     * @param from the old setting; empty if it is added
+     * @param to the new setting; empty if it is removed
+     * @param why the reason shown to the user
      */
     public record Rewrite(String path, String from, String to, String why) {
         @Override
@@ -35,10 +35,12 @@ public record ConfigTranslation(
         }
     }
 
-    /** One option that cannot be had, with the reason and the way out. */
+    /** An option that cannot be translated, with the reason and the remedy. */
     public record Refusal(String setting, String where, String why, String help) {}
 
-    /** The text of a file before and after; empty before when it is new. */
+    /**
+     * The content of a file before and after the change; {@code before} is empty for a new file.
+     */
     public record FileChange(String path, String before, String after) {}
 
     public ConfigTranslation {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Brings a configuration to a neighbouring minor. Doing it twice changes nothing the second time,
- * so that a change that was cut off can be done again from its start.
+ * Translates a configuration to an adjacent minor version. Translation is idempotent, so an
+ * interrupted change can be rerun from the start.
  */
 public final class ConfigTranslator {
     private final MinorVersion from;
@@ -22,13 +22,13 @@ public final class ConfigTranslator {
     private final KnownOptions before;
     private final KnownOptions after;
     private final TranslationRules rules;
-    private final Set<String> made;
+    private final Set<String> ruleTargets;
     private final List<Rewrite> rewrites = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
     private final List<Outcome> outcomes = new ArrayList<>();
     private final Map<String, String> newGates = new LinkedHashMap<>();
 
-    /** The result for one setting; the same object when it is left alone. */
+    /** The result for one setting: unchanged, or replaced by zero or more options. */
     record Outcome(ConfigSetting setting, boolean changed, List<ReplacementOption> instead) {}
 
     private ConfigTranslator(MemberConfig config, MinorVersion from, MinorVersion to) {
@@ -38,31 +38,31 @@ public final class ConfigTranslator {
         before = KnownOptions.of(from);
         after = KnownOptions.of(to);
         rules = TranslationRules.of(from, to);
-        made = rules.made();
+        ruleTargets = rules.made();
     }
 
-    /** Whether there are tables for this step. */
+    /** Whether translation tables exist for this version step. */
     public static boolean knows(MinorVersion from, MinorVersion to) {
         return from.equals(to) ? KnownOptions.isKnown(from) : TranslationRules.has(from, to);
     }
 
     /**
-     * The translation of a configuration between neighbours that are known. To the same minor
-     * nothing is translated, but the program can judge the options all the same.
+     * Translates a configuration. Within one minor version nothing changes, but the flags are still
+     * returned for the binary to validate.
      *
-     * @throws IllegalArgumentException when {@link #knows} says no
+     * @throws IllegalArgumentException if {@link #knows} returns false
      */
     public static ConfigTranslation translate(
             MemberConfig config, MinorVersion from, MinorVersion to) {
         if (from.equals(to)) {
             List<Outcome> kept =
                     config.settings().stream().map(s -> new Outcome(s, false, List.of())).toList();
-            ConfigFileRewriter rendering =
+            ConfigFileRewriter rewriter =
                     new ConfigFileRewriter(config, kept, List.of(), KnownOptions.of(to));
-            return new ConfigTranslation(List.of(), List.of(), List.of(), rendering.flags());
+            return new ConfigTranslation(List.of(), List.of(), List.of(), rewriter.flags());
         }
         if (!knows(from, to)) {
-            throw new IllegalArgumentException("no tables from " + from + " to " + to);
+            throw new IllegalArgumentException("no translation tables from " + from + " to " + to);
         }
         return new ConfigTranslator(config, from, to).translate();
     }
@@ -84,16 +84,16 @@ public final class ConfigTranslator {
             }
         }
         placeNewGates();
-        ConfigFileRewriter rendering = new ConfigFileRewriter(config, outcomes, pins(), after);
+        ConfigFileRewriter rewriter = new ConfigFileRewriter(config, outcomes, pins(), after);
         if (!refusals.isEmpty()) {
             return new ConfigTranslation(rewrites, refusals, List.of(), List.of());
         }
-        rendering.trouble().ifPresent(refusals::add);
+        rewriter.trouble().ifPresent(refusals::add);
         return new ConfigTranslation(
                 rewrites,
                 refusals,
-                refusals.isEmpty() ? rendering.files() : List.of(),
-                rendering.flags());
+                refusals.isEmpty() ? rewriter.files() : List.of(),
+                rewriter.flags());
     }
 
     private Outcome option(ConfigSetting setting) {
@@ -104,7 +104,7 @@ public final class ConfigTranslator {
         boolean dormant =
                 setting.form() == ConfigSetting.Form.VARIABLE && !before.knowsFlag(setting.name());
         if (dormant) {
-            // An older name that has no effect today: a rule for it would bring it to life.
+            // The current version ignores this variable; applying the rule would activate it.
             return keep(setting);
         }
         if (isIdle(setting)) {
@@ -142,14 +142,14 @@ public final class ConfigTranslator {
                     config.value(rule.get().to()).filter(setting.value()::equals).isPresent()
                             ? drop(setting, "it is the same as " + rule.get().to())
                             : refuse(setting, why);
-            case ONE -> setting.value().contains(",") ? refuse(setting, why) : alone(setting);
+            case ONE -> setting.value().contains(",") ? refuse(setting, why) : singleItem(setting);
             default -> keep(setting);
         };
     }
 
     /**
-     * Whether a newer version may find it as it stands: a variable that says the default, under a
-     * name that is ignored there. The way down leaves it alone, so the way back does too.
+     * Whether an upgrade can leave the setting alone: a variable that holds the default and that
+     * the newer version ignores. A downgrade leaves such variables alone too.
      */
     private boolean isIdle(ConfigSetting setting) {
         return to.compareTo(from) > 0
@@ -158,8 +158,11 @@ public final class ConfigTranslator {
                 && before.isDefault(setting.name(), setting.value());
     }
 
-    /** A list of one: fine on a command line, but an older configuration file has no such key. */
-    private Outcome alone(ConfigSetting setting) {
+    /**
+     * Handles a single-item list, which is valid as a flag but has no key in the older
+     * configuration file.
+     */
+    private Outcome singleItem(ConfigSetting setting) {
         return setting.form() == ConfigSetting.Form.KEY ? withoutRule(setting) : keep(setting);
     }
 
@@ -167,7 +170,8 @@ public final class ConfigTranslator {
         if (setting.form() == ConfigSetting.Form.KEY && after.keyOf(rule.to()).isEmpty()) {
             return before.isDefault(setting.name(), setting.value())
                     ? drop(setting, rule.why())
-                    : refuse(setting, "a configuration file of etcd " + to + " cannot say it");
+                    : refuse(
+                            setting, "the configuration file of etcd " + to + " has no key for it");
         }
         return change(setting, List.of(given(rule.to(), Optional.empty())), rule.why());
     }
@@ -179,27 +183,25 @@ public final class ConfigTranslator {
         boolean knownAfter = key ? after.keyOf(name).isPresent() : after.knowsFlag(name);
         if (knownBefore && !knownAfter) {
             return before.isDefault(name, setting.value())
-                    ? drop(setting, "etcd " + to + " does not know it")
-                    : refuse(setting, "etcd " + to + " does not know it");
+                    ? drop(setting, "etcd " + to + " does not support it")
+                    : refuse(setting, "etcd " + to + " does not support it");
         }
         boolean dormant = setting.form() != ConfigSetting.Form.FLAG && !knownBefore;
         if (dormant
                 && knownAfter
-                && !made.contains(name)
-                && (!after.isDefault(name, setting.value()) || isBesideNewName(setting))) {
-            return drop(
-                    setting,
-                    "etcd " + from + " does not know it and ignores it; " + to + " would obey it");
+                && !ruleTargets.contains(name)
+                && (!after.isDefault(name, setting.value()) || conflictsWithNewName(setting))) {
+            return drop(setting, "etcd " + from + " ignores it, but " + to + " would apply it");
         }
         return keep(setting);
     }
 
     /**
-     * Whether an older name of an option stands beside the newer one. etcd 3.6 knows both and does
-     * not start with both, whatever their values (v3.6.17: server/embed/config.go, Validate and
-     * SetFeatureGatesFromExperimentalFlags).
+     * Whether both the old and the new name of an option are set. etcd 3.6 accepts either but
+     * refuses to start with both, whatever their values (v3.6.17: server/embed/config.go, Validate
+     * and SetFeatureGatesFromExperimentalFlags).
      */
-    private boolean isBesideNewName(ConfigSetting setting) {
+    private boolean conflictsWithNewName(ConfigSetting setting) {
         return TranslationRules.has(to, from)
                 && TranslationRules.of(to, from)
                         .option(setting.name(), setting.value())
@@ -217,14 +219,14 @@ public final class ConfigTranslator {
         List<ReplacementOption> instead = new ArrayList<>();
         boolean changed = false;
         for (Map.Entry<String, String> gate :
-                spelledOut(FeatureGatesFormat.read(setting.value())).entrySet()) {
+                expandGates(FeatureGatesFormat.read(setting.value())).entrySet()) {
             String written = "feature gate " + gate.getKey() + "=" + gate.getValue();
             Optional<TranslationRules.Rule> rule = rules.gate(gate.getKey());
             if (rule.isEmpty()) {
                 if (after.knowsFlag("feature-gates")) {
                     kept.put(gate.getKey(), gate.getValue());
                 } else {
-                    refuse(setting, "etcd " + to + " has nothing in place of " + written);
+                    refuse(setting, "etcd " + to + " has no equivalent of " + written);
                 }
                 continue;
             }
@@ -262,10 +264,10 @@ public final class ConfigTranslator {
         return new Outcome(setting, true, instead);
     }
 
-    /** Adds the gates that others stand for; what is said of one itself counts more. */
-    private Map<String, String> spelledOut(Map<String, String> said) {
-        Map<String, String> all = new LinkedHashMap<>(said);
-        said.forEach((gate, value) ->
+    /** Expands umbrella gates into individual ones. An explicitly set gate takes precedence. */
+    private Map<String, String> expandGates(Map<String, String> explicit) {
+        Map<String, String> all = new LinkedHashMap<>(explicit);
+        explicit.forEach((gate, value) ->
                 rules.gate(gate)
                         .filter(r -> r.op() == TranslationRules.Op.ALL_GATES)
                         .map(r -> List.of(r.to().split(",")))
@@ -274,7 +276,10 @@ public final class ConfigTranslator {
         return all;
     }
 
-    /** Flags that became gates go into the one list: the one there is, or a new one. */
+    /**
+     * Merges flags that became feature gates into the {@code feature-gates} option, creating it if
+     * needed.
+     */
     private void placeNewGates() {
         if (newGates.isEmpty()) {
             return;
@@ -314,10 +319,10 @@ public final class ConfigTranslator {
             boolean wanted =
                     switch (rule.op()) {
                         case PIN, STAY -> true;
-                        case PIN_FILE -> file && (rule.from().isEmpty() || isSaid(rule.from()));
+                        case PIN_FILE -> file && (rule.from().isEmpty() || isSet(rule.from()));
                         default -> false;
                     };
-            if (!wanted || isSaid(rule.toName())) {
+            if (!wanted || isSet(rule.toName())) {
                 continue;
             }
             if (file && after.keyOf(rule.toName()).isEmpty()) {
@@ -330,8 +335,8 @@ public final class ConfigTranslator {
         return pins;
     }
 
-    /** Whether an option is said afterwards. */
-    private boolean isSaid(String name) {
+    /** Whether the option is set after the translation. */
+    private boolean isSet(String name) {
         boolean file = config.configFile().isPresent();
         return outcomes.stream()
                 .filter(o -> !file || o.setting().form() == ConfigSetting.Form.KEY)
@@ -373,7 +378,7 @@ public final class ConfigTranslator {
                         setting.written(),
                         Objects.requireNonNull(setting.place()).at(),
                         why,
-                        "change or remove it by hand on all members, restart them, and try again"));
+                        "change or remove it manually on all members, restart them, and try again"));
         return keep(setting);
     }
 }

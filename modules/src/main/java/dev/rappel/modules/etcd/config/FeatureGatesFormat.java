@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The list behind {@code feature-gates}. */
+/** Parses and formats the value of {@code feature-gates}. */
 final class FeatureGatesFormat {
     private FeatureGatesFormat() {}
 

@@ -5,18 +5,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds a value in a configuration file that is of another kind than etcd wants there, with which
- * it ends at once: "cannot unmarshal string into Go struct field". Its {@code --version}, which
- * proves flags, does not read the file.
+ * Finds a value of the wrong type in a configuration file, which makes etcd exit with "cannot
+ * unmarshal string into Go struct field". {@code etcd --version} validates flags but does not read
+ * the file.
  */
 public final class FileValueCheck {
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(0x[0-9a-fA-F]+|[0-9][0-9_]*(\\.[0-9]*)?([eE][-+]?[0-9]+)?)");
-    private static final Pattern TRUTH = Pattern.compile("(?i)true|false|yes|no|on|off|y|n");
+    private static final Pattern BOOLEAN = Pattern.compile("(?i)true|false|yes|no|on|off|y|n");
 
     private FileValueCheck() {}
 
-    /** The first one with its place and what etcd wants; empty where there is none. */
+    /**
+     * Describes the first wrong value, with its location and the expected type; empty if there is
+     * none.
+     */
     public static Optional<String> mistake(MemberConfig config, MinorVersion minor) {
         KnownOptions table = KnownOptions.of(minor);
         return config.settings().stream()
@@ -30,36 +33,36 @@ public final class FileValueCheck {
                         && !option.type().equals("map")
                         && setting.place() instanceof SettingLocation.FileKey key
                         && table.keyOf(setting.name()).filter(key.key()::equals).isPresent()
-                ? wanted(
+                ? expectedType(
                                 table.option(setting.name(), Optional.empty()),
                                 key.entry().rest().replaceFirst("^\\s*:\\s*", ""),
                                 setting.value())
-                        .map(wants -> "%s: etcd wants %s".formatted(key.at(), wants))
+                        .map(expected -> "%s: etcd expects %s".formatted(key.at(), expected))
                 : Optional.empty();
     }
 
     /**
-     * What etcd wants instead; empty where it takes the value, and where an alias or a tag says
-     * what it is.
+     * Returns the expected type; empty if the value is valid or uses a YAML alias or tag.
      *
-     * @param written as it stands in the file, with what follows it
+     * @param written the raw text in the file, including what follows the value
      */
-    private static Optional<String> wanted(ReplacementOption option, String written, String value) {
+    private static Optional<String> expectedType(
+            ReplacementOption option, String written, String value) {
         if (written.matches("(?s)(~|(?i:null))?\\s*(#.*)?|[&*!|>{].*")) {
             return Optional.empty();
         }
         boolean list = written.matches("(?s)(\\[|-\\s).*");
         boolean plain = !list && !written.matches("(?s)[\"'].*");
         boolean number = plain && NUMBER.matcher(value).matches();
-        boolean truth = plain && TRUTH.matcher(value).matches();
-        String wants =
+        boolean bool = plain && BOOLEAN.matcher(value).matches();
+        String expected =
                 switch (option.kind()) {
                     case NUMBER -> number ? "" : "a number, without quotes";
                     case NANOSECONDS -> number ? "" : "nanoseconds: a number, without quotes";
-                    case TRUTH -> truth ? "" : "true or false, without quotes";
+                    case TRUTH -> bool ? "" : "true or false, without quotes";
                     case LIST -> list ? "" : "a list, in brackets";
-                    case TEXT -> list ? "a text" : number || truth ? "quotes around it" : "";
+                    case TEXT -> list ? "a string" : number || bool ? "quotes around it" : "";
                 };
-        return Optional.of(wants).filter(w -> !w.isEmpty());
+        return Optional.of(expected).filter(w -> !w.isEmpty());
     }
 }

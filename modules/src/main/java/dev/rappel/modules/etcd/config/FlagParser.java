@@ -4,20 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads flags as etcd's own parser does: {@code -f v}, {@code --f v}, {@code --f=v}, bare truths.
- */
+/** Parses flags as etcd does: {@code -f v}, {@code --f v}, {@code --f=v} and bare booleans. */
 final class FlagParser {
     private FlagParser() {}
 
-    /** Whether a word is a flag whose value is the next word. */
+    /** Whether the argument is a flag that takes the next argument as its value. */
     static boolean wantsValue(String word) {
         return word.startsWith("-")
                 && !word.contains("=")
                 && !KnownOptions.isBool(word.replaceFirst("^--?", ""));
     }
 
-    /** The flags of words that stand in a file. */
+    /** Parses the flags among arguments read from a file, recording their positions. */
     static List<ConfigSetting> read(
             String path, String text, List<UnitWord> words, boolean literal) {
         List<ConfigSetting> found = new ArrayList<>();
@@ -41,7 +39,7 @@ final class FlagParser {
                 raw = "";
             } else {
                 UnitWord next = words.get(++i);
-                // With braces it can stand within a word, too.
+                // The braced form also expands inside an argument.
                 Optional<String> variable =
                         literal
                                 ? Optional.empty()
@@ -68,7 +66,7 @@ final class FlagParser {
         return UnitWordSplitter.quoted(value);
     }
 
-    /** The flags of a running process. */
+    /** Parses the command line of a running process. */
     static List<ConfigSetting> read(List<String> arguments, String path) {
         List<ConfigSetting> found = new ArrayList<>();
         for (int i = 1; i < arguments.size(); i++) {

@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The options of the last release of a minor.
+ * The options of the latest release of a minor version.
  *
- * @param flags by name: default and type
- * @param keys the top keys of the configuration file
- * @param flagOfKey the flag that a nested or differently spelled key stands for
+ * @param flags the default and type of each flag, by name
+ * @param keys the top-level keys of the configuration file
+ * @param flagOfKey the flag for each nested or differently spelled key
  */
 record KnownOptions(
         MinorVersion minor,
@@ -26,8 +26,9 @@ record KnownOptions(
 
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
-    /** The tables that were read already, empty for minors that have none. */
-    private static final Map<MinorVersion, Optional<KnownOptions>> READ = new ConcurrentHashMap<>();
+    /** Caches the loaded tables; the value is empty for a version without one. */
+    private static final Map<MinorVersion, Optional<KnownOptions>> CACHE =
+            new ConcurrentHashMap<>();
 
     static boolean isKnown(MinorVersion minor) {
         return find(minor).isPresent();
@@ -38,7 +39,7 @@ record KnownOptions(
     }
 
     private static Optional<KnownOptions> find(MinorVersion minor) {
-        return READ.computeIfAbsent(minor, KnownOptions::read);
+        return CACHE.computeIfAbsent(minor, KnownOptions::read);
     }
 
     private static Optional<KnownOptions> read(MinorVersion minor) {
@@ -66,8 +67,8 @@ record KnownOptions(
     }
 
     /**
-     * Whether a flag takes no value, in any minor: a line that was changed by hand may have those
-     * of the next one already.
+     * Whether a flag is boolean in any minor version. A manually edited command line may already
+     * use the next version's flags.
      */
     static boolean isBool(String flag) {
         return Stream.iterate(OLDEST, KnownOptions::isKnown, MinorVersion::next)
@@ -75,7 +76,7 @@ record KnownOptions(
                 .anyMatch(option -> option.type().equals("bool"));
     }
 
-    /** An option of this minor, to be written. */
+    /** Creates an option with this version's key and type. */
     ReplacementOption option(String name, Optional<String> value) {
         String type = Optional.ofNullable(flags.get(name)).map(Option::type).orElse("");
         return new ReplacementOption(name, keyOf(name).orElse(name), value, type);
@@ -85,7 +86,7 @@ record KnownOptions(
         return flags.containsKey(name);
     }
 
-    /** Whether saying this is as good as saying nothing. */
+    /** Whether setting this value is equivalent to leaving the option unset. */
     boolean isDefault(String name, String value) {
         String byDefault = Optional.ofNullable(flags.get(name)).map(Option::byDefault).orElse("");
         return value.isEmpty()
@@ -93,12 +94,12 @@ record KnownOptions(
                 || (byDefault.isEmpty() && value.equals("false"));
     }
 
-    /** The flag that a key of the configuration file stands for. */
+    /** Returns the flag that corresponds to a configuration file key. */
     String flagOf(String key) {
         return flagOfKey.getOrDefault(key, key);
     }
 
-    /** The key for a flag; empty where the configuration file has none. */
+    /** Returns the configuration file key for a flag, if there is one. */
     Optional<String> keyOf(String flag) {
         if (keys.contains(flag)) {
             return Optional.of(flag);

@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The options of a member, with the place of each.
+ * A member's parsed configuration, with the location of each option.
  *
- * @param source what it was read from
- * @param settings every occurrence of every option, the command line first; with a configuration
- *     file its keys and the flags, because etcd reads the flags all the same
- * @param program what the unit starts
- * @param wrapper whether that is a shell or another program around etcd
- * @param configFile the YAML file, which then counts alone
- * @param trouble why it cannot be understood; empty in most cases
+ * @param source the files that it was read from
+ * @param settings every occurrence of every option, flags first; flags are included even with a
+ *     configuration file, because etcd still parses them
+ * @param program the executable that the unit starts
+ * @param wrapper whether that executable is a wrapper around etcd
+ * @param configFile the YAML file, which overrides all flags and variables
+ * @param trouble why the configuration could not be parsed, if so
  */
 public record MemberConfig(
         ConfigSources source,
@@ -30,24 +30,24 @@ public record MemberConfig(
     }
 
     /**
-     * Reads it.
+     * Parses a configuration.
      *
-     * @param minor the version that it was written for: tells which flags take no value
+     * @param minor the version it was written for, which determines the known options
      */
     public static MemberConfig of(ConfigSources source, MinorVersion minor) {
         return new Reading(source, KnownOptions.of(minor)).config();
     }
 
     /**
-     * An option's value as it counts; empty when it is not given.
+     * Returns the effective value of an option; empty if it is not set.
      *
-     * @param name the flag's name
+     * @param name the flag name
      */
     public Optional<String> value(String name) {
         return setting(name).map(ConfigSetting::value);
     }
 
-    /** The setting that gives an option its value, likewise. */
+    /** Returns the occurrence of an option that takes effect; empty if it is not set. */
     public Optional<ConfigSetting> setting(String name) {
         // With a file, flags and variables are ignored.
         return settings.stream()
@@ -56,7 +56,7 @@ public record MemberConfig(
                 .reduce((_, last) -> last);
     }
 
-    /** The text of a file that this was read from. */
+    /** Returns the content of one of the source files. */
     Optional<String> text(String path) {
         for (ConfigSources.TextFile file : source.unitFiles()) {
             if (file.path().equals(path)) {
@@ -74,7 +74,7 @@ public record MemberConfig(
                 .or(() -> Optional.ofNullable(source.configFiles().get(path)));
     }
 
-    /** The work of reading, with what is known so far. */
+    /** Holds the intermediate state while a configuration is parsed. */
     private static final class Reading {
         private final ConfigSources source;
         private final KnownOptions options;
@@ -108,7 +108,7 @@ public record MemberConfig(
                         "",
                         false,
                         Optional.empty(),
-                        Optional.of("the unit starts nothing"));
+                        Optional.of("the unit has no ExecStart"));
             }
             List<UnitWord> words = exec.get().unit().words(exec.get().directive());
             String program =
@@ -131,19 +131,18 @@ public record MemberConfig(
                         Optional.of(
                                 "the unit starts "
                                         + program
-                                        + ", and no member runs that would show its flags: start"
-                                        + " it");
+                                        + ", so the member's flags can only be read while it is running: start it");
             }
             return withFile(program, wrapper, flags, trouble);
         }
 
         /**
-         * The options among the variables that the process got from what is around it, and not from
-         * its unit; as flags, which count before variables.
+         * Returns the options that the wrapper, not the unit, exported to the process. They are
+         * treated as flags, which take precedence over variables.
          */
         private List<ConfigSetting> exported(
                 ConfigSources.Running process, List<ConfigSetting> flags, String path) {
-            Map<String, String> told = environment.values();
+            Map<String, String> unitVariables = environment.values();
             List<ConfigSetting> found = new ArrayList<>();
             for (String variable : process.environment()) {
                 int equals = variable.indexOf('=');
@@ -151,7 +150,7 @@ public record MemberConfig(
                 String value = variable.substring(equals + 1);
                 ReplacementOption.flag(name)
                         .filter(options::knowsFlag)
-                        .filter(_ -> !value.equals(told.get(name)))
+                        .filter(_ -> !value.equals(unitVariables.get(name)))
                         .filter(flag -> flags.stream().noneMatch(f -> f.name().equals(flag)))
                         .ifPresent(flag ->
                                 found.add(
@@ -182,7 +181,7 @@ public record MemberConfig(
                             .map(path -> source.links().getOrDefault(path, path));
             List<ConfigSetting> all = new ArrayList<>(flags);
             if (file.isEmpty()) {
-                // A shell that gives an option itself has taken the unit's variable away.
+                // An option that the wrapper sets replaces the unit's variable.
                 environment.options().stream()
                         .filter(o ->
                                 !wrapper
@@ -234,8 +233,8 @@ public record MemberConfig(
         }
 
         /**
-         * Flags of the line itself, and of variables that stand where a flag may stand. A variable
-         * after a flag that wants a value is that value.
+         * Parses the flags in {@code ExecStart}, including those inside variables. A variable that
+         * follows a flag expecting a value is taken as that value.
          */
         private List<ConfigSetting> flags(ParsedUnitFile unit, List<UnitWord> words) {
             List<ConfigSetting> found = new ArrayList<>();
@@ -272,21 +271,22 @@ public record MemberConfig(
         }
 
         private List<ConfigSetting> ofVariable(String name) {
-            return environment.last(name).map(Reading::within).orElse(List.of());
+            return environment.last(name).map(Reading::flagsIn).orElse(List.of());
         }
 
         /**
-         * The flags in a variable's value, which systemd splits by its rules for quotes. They can
-         * be edited where the file has the same words.
+         * Parses the flags in a variable's value, split by systemd's quoting rules. They are
+         * editable only if the raw text in the file splits the same way.
          */
-        private static List<ConfigSetting> within(UnitEnvironment.Assigned given) {
+        private static List<ConfigSetting> flagsIn(UnitEnvironment.Assigned given) {
             SettingLocation place = given.place();
             List<String> words =
                     texts(UnitWordSplitter.of(given.value(), 0, given.value().length()));
             Optional<SettingLocation.ValueText> written = place.valueText();
-            List<UnitWord> there = written.map(SettingLocation.ValueText::words).orElse(List.of());
-            if (texts(there).equals(words)) {
-                return written.map(w -> FlagParser.read(place.path(), w.text(), there, true))
+            List<UnitWord> rawWords =
+                    written.map(SettingLocation.ValueText::words).orElse(List.of());
+            if (texts(rawWords).equals(words)) {
+                return written.map(w -> FlagParser.read(place.path(), w.text(), rawWords, true))
                         .orElse(List.of());
             }
             List<String> command = new ArrayList<>(List.of(""));

@@ -5,22 +5,25 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The memory and the disk that an option costs, in words for a plan. */
+/** Describes the memory and disk cost of an option for a plan. */
 public final class OptionResourceCosts {
-    /** Etcd's own where the option is 0 (server/storage/quota.go). */
-    private static final long USUAL_QUOTA = 2L << 30;
+    /** The quota that etcd uses when the option is 0 (server/storage/quota.go). */
+    private static final long DEFAULT_QUOTA = 2L << 30;
 
-    /** Changes that stay in memory for members that lag, besides those since the last snapshot. */
-    private static final long FOR_LAGGARDS = 5000;
+    /**
+     * The number of entries kept in memory for slow followers, in addition to those since the last
+     * snapshot.
+     */
+    private static final long CATCH_UP_ENTRIES = 5000;
 
     private static final MinorVersion TRIMS_MEMORY = new MinorVersion(3, 6);
 
     private OptionResourceCosts() {}
 
     /**
-     * The cost of a value; empty for an option that costs neither, or a value that etcd refuses.
+     * Describes the cost of a value; empty if the option has no such cost or the value is invalid.
      *
-     * @param other the value that another option has
+     * @param other looks up the value of another option
      */
     static Optional<String> of(
             MinorVersion minor, String name, String value, UnaryOperator<String> other) {
@@ -30,7 +33,7 @@ public final class OptionResourceCosts {
                             .map(count ->
                                     minor.compareTo(TRIMS_MEMORY) < 0
                                             ? "up to %d changes stay in memory"
-                                                    .formatted(count + FOR_LAGGARDS)
+                                                    .formatted(count + CATCH_UP_ENTRIES)
                                             : "a snapshot on disk every %d changes, no memory"
                                                     .formatted(count));
             case "quota-backend-bytes" ->
@@ -49,7 +52,7 @@ public final class OptionResourceCosts {
 
     private static String retention(String value, UnaryOperator<String> other) {
         if (value.matches("0[a-z]*")) {
-            return "all changes stay on disk until somebody compacts them";
+            return "all changes stay on disk until they are compacted manually";
         } else if (other.apply("auto-compaction-mode").equals("revision")) {
             return "the last " + value + " changes stay on disk";
         }
@@ -57,9 +60,9 @@ public final class OptionResourceCosts {
         return "the changes of the last " + time + " stay on disk";
     }
 
-    /** The bytes that a value of {@code quota-backend-bytes} allows; empty for no limit. */
+    /** Returns the limit in bytes for a {@code quota-backend-bytes} value; empty if unlimited. */
     public static Optional<Long> quota(String value) {
-        return number(value).map(bytes -> bytes == 0 ? USUAL_QUOTA : bytes);
+        return number(value).map(bytes -> bytes == 0 ? DEFAULT_QUOTA : bytes);
     }
 
     private static Optional<Long> number(String value) {

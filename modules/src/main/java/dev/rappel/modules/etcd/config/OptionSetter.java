@@ -11,14 +11,16 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
-/** Gives options of a member new values, each where the configuration says it already. */
+/** Sets options in a member's configuration, editing each in place if it is already set. */
 public final class OptionSetter {
     private OptionSetter() {}
 
     /**
+     * Computes the edits that set the options.
+     *
      * @param minor the version that the member runs
-     * @param wanted values by the names of flags
-     * @param why in words for people
+     * @param wanted the new values, by flag name
+     * @param why the reason shown to the user
      */
     public static ConfigTranslation set(
             MemberConfig config, MinorVersion minor, Map<String, String> wanted, String why) {
@@ -49,20 +51,20 @@ public final class OptionSetter {
                                 new Refusal(
                                         name,
                                         config.configFile().orElse(""),
-                                        "a configuration file of etcd "
+                                        "the configuration file of etcd "
                                                 + minor
-                                                + " cannot say it, and beside one etcd reads no"
-                                                + " flags",
-                                        "leave it out, or start the member with flags instead")));
-        // Before anything is written the program on the host reads flags and variables, no file.
+                                                + " has no key for it, and etcd ignores flags when it has a configuration file",
+                                        "omit it, or configure the member with flags instead")));
+        // The binary on the host validates only flags and variables beforehand, so check file
+        // values here.
         wanted.forEach((name, value) -> {
             if (config.configFile().isPresent() && !option(table, name, value).isReadable()) {
                 refusals.add(
                         new Refusal(
                                 name,
                                 config.configFile().get(),
-                                "etcd does not take the value " + value,
-                                "write it as the flag wants it, such as 5m or 1000"));
+                                "etcd does not accept the value " + value,
+                                "use the flag's format, such as 5m or 1000"));
             }
         });
         UnaryOperator<String> other =
@@ -77,7 +79,7 @@ public final class OptionSetter {
         for (ConfigSetting setting : config.settings()) {
             Optional<String> value =
                     Optional.ofNullable(wanted.get(setting.name()))
-                            .filter(v -> !isSaid(setting, option(table, setting.name(), v)))
+                            .filter(v -> !hasValue(setting, option(table, setting.name(), v)))
                             .filter(_ ->
                                     config.setting(setting.name()).equals(Optional.of(setting)));
             value.ifPresent(now -> {
@@ -104,17 +106,17 @@ public final class OptionSetter {
                 rewrites.add(new Rewrite("", "", name + "=" + value, reason.apply(name, value)));
             }
         });
-        ConfigFileRewriter rendering = new ConfigFileRewriter(config, outcomes, added, table);
-        rendering.trouble().ifPresent(refusals::add);
+        ConfigFileRewriter rewriter = new ConfigFileRewriter(config, outcomes, added, table);
+        rewriter.trouble().ifPresent(refusals::add);
         return new ConfigTranslation(
                 rewrites,
                 refusals,
-                refusals.isEmpty() ? rendering.files() : List.of(),
-                rendering.flags());
+                refusals.isEmpty() ? rewriter.files() : List.of(),
+                rewriter.flags());
     }
 
-    /** Whether a place says a value already, in the way of that place. */
-    private static boolean isSaid(ConfigSetting setting, ReplacementOption wanted) {
+    /** Whether the setting already has the wanted value, in the format of its location. */
+    private static boolean hasValue(ConfigSetting setting, ReplacementOption wanted) {
         return setting.value()
                 .equals(
                         setting.form() == ConfigSetting.Form.KEY

@@ -10,23 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** etcd's configuration file: the keys and their lines. */
+/** An etcd YAML configuration file, parsed into keys and their positions. */
 record ParsedConfigFile(
         String path, String text, List<Entry> entries, Optional<String> unreadable) {
-    /** A value that is none, as templates write it. */
-    private static final String NOTHING = "~|null|Null|NULL";
+    /** Matches the spellings of YAML null. */
+    private static final String YAML_NULL = "~|null|Null|NULL";
 
     /**
-     * One key with its value.
+     * One key and its value.
      *
-     * @param key nested keys apart by a dot
-     * @param value as etcd takes it, empty for null; the items of a list apart by commas
-     * @param indent what stands before the key on its line
-     * @param rest what follows the key, from the colon: to the end of its last line, or of its
-     *     value where it stands in braces
-     * @param start where it begins, with its line or in its braces
-     * @param end where the next one may begin
-     * @param between what keeps it apart from the next one in braces; empty for lines of its own
+     * @param key the key, with nested keys joined by a dot
+     * @param value the value, empty for null; list items are joined by commas
+     * @param indent the text before the key on its line
+     * @param rest the text from the colon to the end of the entry's last line, or to the end of the
+     *     value in a flow mapping
+     * @param start the offset of the entry's line, or of its key in a flow mapping
+     * @param end the offset after the entry
+     * @param between the separator before the next entry in a flow mapping; empty in a block
+     *     mapping
      */
     record Entry(
             String key,
@@ -36,7 +37,10 @@ record ParsedConfigFile(
             int start,
             int end,
             Optional<String> between) {
-        /** The text from {@code start} to {@code end} with these keys in its place. */
+        /**
+         * Returns the replacement for the text from {@code start} to {@code end}, containing the
+         * given keys.
+         */
         String instead(List<String> keys) {
             if (keys.isEmpty()) {
                 return "";
@@ -57,45 +61,46 @@ record ParsedConfigFile(
             return new ParsedConfigFile(path, text, List.of(), Optional.of(mistake(problems)));
         }
         if (!(node.get() instanceof YamlNode.Mapping mapping)) {
-            return new ParsedConfigFile(path, text, List.of(), Optional.of("it holds no keys"));
+            return new ParsedConfigFile(
+                    path, text, List.of(), Optional.of("it is not a YAML mapping"));
         }
         List<Entry> found = new ArrayList<>();
-        Optional<SourceSpan> odd =
+        Optional<SourceSpan> unsupported =
                 isInBraces(mapping) ? Optional.of(mapping.span()) : read(mapping, "", found);
-        return odd.isEmpty()
+        return unsupported.isEmpty()
                 ? new ParsedConfigFile(path, text, List.copyOf(found), Optional.empty())
-                : new ParsedConfigFile(path, text, List.of(), odd.map(ParsedConfigFile::onLines));
+                : new ParsedConfigFile(
+                        path, text, List.of(), unsupported.map(ParsedConfigFile::onLines));
     }
 
-    /** The first mistake, with its line. */
+    /** Describes the first parse error, with its line number. */
     static String mistake(DiagnosticCollector problems) {
         return problems.sorted().stream()
                 .findFirst()
                 .map(d -> d.span().map(at -> "line " + at.line() + ": ").orElse("") + d.title())
-                .orElse("it is not YAML");
+                .orElse("it is not valid YAML");
     }
 
-    private static String onLines(SourceSpan odd) {
+    private static String onLines(SourceSpan unsupported) {
         return "line "
-                + odd.line()
-                + " is not understood: write each key on a line of its own, as `name: m1`, without"
-                + " braces around them";
+                + unsupported.line()
+                + " has an unsupported layout: write each key on a line of its own, as `name: m1`, without braces around them";
     }
 
     private static boolean isInBraces(YamlNode.Mapping mapping) {
         return mapping.span().text().startsWith("{");
     }
 
-    /** Gives the first key that does not stand on a line of its own. */
+    /** Collects the entries, and returns the first key that is not on a line of its own. */
     private static Optional<SourceSpan> read(
             YamlNode.Mapping mapping, String prefix, List<Entry> found) {
         for (int i = 0; i < mapping.entries().size(); i++) {
             YamlNode.Entry each = mapping.entries().get(i);
             String key = prefix + each.key().text();
-            Optional<SourceSpan> odd = Optional.empty();
+            Optional<SourceSpan> unsupported = Optional.empty();
             if (each.value() instanceof YamlNode.Mapping nested
                     && key.endsWith("transport-security")) {
-                odd = read(nested, key + ".", found);
+                unsupported = read(nested, key + ".", found);
             } else if (isInBraces(mapping)) {
                 int end =
                         i + 1 < mapping.entries().size()
@@ -105,10 +110,10 @@ record ParsedConfigFile(
             } else if (indent(each).isBlank()) {
                 found.add(onLines(each, key));
             } else {
-                odd = Optional.of(each.key().span());
+                unsupported = Optional.of(each.key().span());
             }
-            if (odd.isPresent()) {
-                return odd;
+            if (unsupported.isPresent()) {
+                return unsupported;
             }
         }
         return Optional.empty();
@@ -154,7 +159,7 @@ record ParsedConfigFile(
     private static String value(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar ->
-                    scalar.style() == YamlNode.Style.PLAIN && scalar.text().matches(NOTHING)
+                    scalar.style() == YamlNode.Style.PLAIN && scalar.text().matches(YAML_NULL)
                             ? ""
                             : scalar.text();
             case YamlNode.Sequence list ->
@@ -168,12 +173,12 @@ record ParsedConfigFile(
         };
     }
 
-    /** A text that YAML takes as it is, or in quotes where it would read it otherwise. */
+    /** Formats a string as a YAML scalar, quoting it only if necessary. */
     static String plain(String text) {
         return text.matches("[A-Za-z0-9_./=@%+(),:-]*[A-Za-z0-9_./=]") ? text : quoted(text);
     }
 
-    /** A text in quotes. */
+    /** Formats a string as a double-quoted YAML scalar. */
     static String quoted(String value) {
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

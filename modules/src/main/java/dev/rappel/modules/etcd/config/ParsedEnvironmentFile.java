@@ -3,16 +3,16 @@ package dev.rappel.modules.etcd.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An EnvironmentFile, by systemd's rules, with the places of its variables. */
+/** A systemd EnvironmentFile, parsed into variables and their positions. */
 record ParsedEnvironmentFile(String path, String text, List<Variable> variables) {
     /**
      * One assignment.
      *
-     * @param value without quotes and escapes
-     * @param start where the value as written begins, its quote included
-     * @param end where it ends
-     * @param lineStart where the line begins
-     * @param lineEnd where the next line begins
+     * @param value the value without quotes and escapes
+     * @param start the offset of the raw value, including its quote
+     * @param end the offset after the raw value
+     * @param lineStart the offset of the line
+     * @param lineEnd the offset of the next line
      */
     record Variable(String name, String value, int start, int end, int lineStart, int lineEnd) {}
 
@@ -48,7 +48,7 @@ record ParsedEnvironmentFile(String path, String text, List<Variable> variables)
         }
         int start = at;
         StringBuilder value = new StringBuilder();
-        // Behind a first letter without quotes systemd takes all others as they are.
+        // After the first unquoted character, systemd treats quotes as literal.
         boolean bare = false;
         char quote = 0;
         while (at < text.length()) {
@@ -85,7 +85,7 @@ record ParsedEnvironmentFile(String path, String text, List<Variable> variables)
         return new Variable(name, value.toString().strip(), start, end, lineStart, lineEnd);
     }
 
-    /** A value as this kind of file wants it. */
+    /** Quotes a value for an EnvironmentFile if necessary. */
     static String written(String value) {
         if (value.matches("[A-Za-z0-9_./:,=@%+\\[\\]{}-]*")) {
             return value;

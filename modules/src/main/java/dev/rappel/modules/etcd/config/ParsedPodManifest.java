@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The manifest of a static pod that runs etcd, with the places of its image and its flags.
+ * An etcd static pod manifest, with the positions of its image and flags.
  *
- * @param image the image of etcd's container
- * @param command its command line, a word for each item: the program first
- * @param trouble why it cannot be understood; empty in most cases
+ * @param image the image of the etcd container
+ * @param command the container's command line, starting with the binary
+ * @param trouble why the manifest could not be parsed, if so
  */
 public record ParsedPodManifest(
         String path,
@@ -54,8 +54,7 @@ public record ParsedPodManifest(
                         .map(word ->
                                 "line "
                                         + word.span().line()
-                                        + " is not understood: write each word of the command on a"
-                                        + " line of its own, as `- --name=m1`");
+                                        + " has an unsupported layout: write each argument of the command on a line of its own, as `- --name=m1`");
         return new ParsedPodManifest(path, text, image, words, trouble);
     }
 
@@ -86,7 +85,7 @@ public record ParsedPodManifest(
         return !command.isEmpty() && command.getFirst().text().matches("(.*/)?etcd");
     }
 
-    /** The text before it on its line. */
+    /** Returns the text that precedes the span on its line. */
     private static String before(SourceSpan span) {
         return span.source().text().substring(span.source().lineStart(span.line()), span.start());
     }
@@ -95,14 +94,14 @@ public record ParsedPodManifest(
         return image.map(YamlNode.Scalar::text);
     }
 
-    /** The manifest with another image, and nothing else changed. */
+    /** Returns the manifest with only the image replaced. */
     public String withImage(String name) {
         return image.map(YamlNode.Scalar::span)
                 .map(span -> text.substring(0, span.start()) + name + text.substring(span.end()))
                 .orElse(text);
     }
 
-    /** The flags behind the program. */
+    /** Parses the flags of the container's command. */
     List<ConfigSetting> flags() {
         List<ConfigSetting> found = new ArrayList<>();
         for (int i = 1; i < command.size(); i++) {
@@ -123,7 +122,7 @@ public record ParsedPodManifest(
         return found;
     }
 
-    /** Adds flags behind those that there are. */
+    /** Returns the edits that append flags to the command. */
     List<TextEdit> add(List<ReplacementOption> options) {
         if (options.isEmpty() || command.isEmpty()) {
             return List.of();

@@ -3,16 +3,16 @@ package dev.rappel.modules.etcd.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A unit file or drop-in, line by line, with the places of its directives. */
+/** A systemd unit file or drop-in, parsed into directives and their positions. */
 record ParsedUnitFile(String path, String text, List<Directive> directives) {
     /**
      * One directive.
      *
-     * @param section without brackets
-     * @param start where its value begins
-     * @param end where its value ends, continued lines included
-     * @param lineStart where its line begins
-     * @param lineEnd where the next line begins
+     * @param section the section name, without brackets
+     * @param start the offset of the value
+     * @param end the offset after the value, including continuation lines
+     * @param lineStart the offset of the line
+     * @param lineEnd the offset of the next line
      */
     record Directive(String section, String key, int start, int end, int lineStart, int lineEnd) {
         boolean isEmpty(String text) {
@@ -32,12 +32,12 @@ record ParsedUnitFile(String path, String text, List<Directive> directives) {
                 at = Math.min(end + 1, text.length());
                 continue;
             }
-            boolean goesOn = line.endsWith("\\");
-            while (goesOn && end < text.length()) {
+            boolean continued = line.endsWith("\\");
+            while (continued && end < text.length()) {
                 int next = lineEnd(text, end + 1);
                 String more = text.substring(Math.min(end + 1, text.length()), next).strip();
-                // A comment between continued lines never ends them.
-                goesOn = more.startsWith("#") || more.startsWith(";") || more.endsWith("\\");
+                // A comment line does not end a continuation.
+                continued = more.startsWith("#") || more.startsWith(";") || more.endsWith("\\");
                 end = next;
             }
             int next = Math.min(end + 1, text.length());

@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An option to be given in the place of another.
+ * An option to write to the configuration, usually replacing another.
  *
- * @param name the flag's name
- * @param key the configuration file's key for it, nested keys apart by a dot
- * @param value the new value; empty to keep the value as it is written
- * @param type the flag's type, which decides what a configuration file may say
+ * @param name the flag name
+ * @param key the configuration file key, with nested keys joined by a dot
+ * @param value the new value; empty to keep the existing one
+ * @param type the flag's type, which determines the value's format in a configuration file
  */
 record ReplacementOption(String name, String key, Optional<String> value, String type) {
     private static final String PREFIX = "ETCD_";
 
-    /** A part of one of Go's durations, such as 1h30m. */
+    /** One component of a Go duration such as {@code 1h30m}. */
     private static final Pattern PART =
             Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
 
@@ -33,14 +33,14 @@ record ReplacementOption(String name, String key, Optional<String> value, String
                     "m", new BigDecimal(60_000_000_000L),
                     "h", new BigDecimal(3_600_000_000_000L));
 
-    /** The kinds of values in a configuration file. */
+    /** The value types of a configuration file. */
     enum Kind {
         TRUTH,
         NUMBER,
         /** A duration. */
         NANOSECONDS,
         TEXT,
-        /** Several texts. */
+        /** A list of strings. */
         LIST
     }
 
@@ -52,14 +52,17 @@ record ReplacementOption(String name, String key, Optional<String> value, String
             default ->
                     name.matches("log-outputs?|cipher-suites|.*-allowed-(cn|hostname)")
                             ? Kind.LIST
-                            // Flags of a type of their own, which are numbers in a file.
+                            // These flags have custom types but are numbers in a file.
                             : name.matches("max-concurrent-streams|.*snapshot-catch-?up-entries")
                                     ? Kind.NUMBER
                                     : Kind.TEXT;
         };
     }
 
-    /** The value in a configuration file: a flag's 5s is a number of nanoseconds there. */
+    /**
+     * Returns the value as a configuration file needs it; a duration such as {@code 5s} becomes
+     * nanoseconds.
+     */
     String fileValue() {
         String text = value.orElse("");
         return switch (kind()) {
@@ -72,7 +75,7 @@ record ReplacementOption(String name, String key, Optional<String> value, String
         };
     }
 
-    /** Whether etcd could read the value from its file. */
+    /** Whether the value is valid for its type in a configuration file. */
     boolean isReadable() {
         return switch (kind()) {
             case TRUTH -> fileValue().matches("true|false");
@@ -82,8 +85,8 @@ record ReplacementOption(String name, String key, Optional<String> value, String
     }
 
     /**
-     * The same as YAML. etcd takes no number where it wants a text, nor a text for a number
-     * (server/embed/config.go: its structures are read as JSON).
+     * Formats the value as YAML. etcd does not convert between numbers and strings, because it
+     * decodes the file as JSON (server/embed/config.go).
      */
     String yaml() {
         return switch (kind()) {
@@ -96,7 +99,7 @@ record ReplacementOption(String name, String key, Optional<String> value, String
         };
     }
 
-    /** What is no duration stays as it is. */
+    /** Converts a Go duration to nanoseconds, and returns any other string unchanged. */
     private static String nanoseconds(String duration) {
         if (!duration.matches("(" + PART + ")+")) {
             return duration;
@@ -109,12 +112,14 @@ record ReplacementOption(String name, String key, Optional<String> value, String
                 .toString();
     }
 
-    /** The variable that etcd reads for a flag. */
+    /** Returns the environment variable that corresponds to a flag. */
     static String variable(String flag) {
         return PREFIX + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** The flag that etcd takes a variable for; empty for one that is none of its own. */
+    /**
+     * Returns the flag that corresponds to a variable; empty if it lacks the {@code ETCD_} prefix.
+     */
     static Optional<String> flag(String variable) {
         return variable.startsWith(PREFIX)
                 ? Optional.of(

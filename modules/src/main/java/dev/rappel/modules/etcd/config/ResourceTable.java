@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** The tables beside these classes: lines of columns, apart by tabs. */
+/** Reads the tab-separated tables in this package's resources. */
 final class ResourceTable {
     private ResourceTable() {}
 
@@ -30,7 +30,8 @@ final class ResourceTable {
     private static String[] columns(String name, String line, int columns) {
         String[] row = line.split("\t", -1);
         if (row.length != columns) {
-            throw new IllegalStateException(name + " has not " + columns + " columns: " + line);
+            throw new IllegalStateException(
+                    name + " does not have " + columns + " columns: " + line);
         }
         return row;
     }

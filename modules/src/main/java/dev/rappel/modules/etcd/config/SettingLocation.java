@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The place of a setting, which decides how it is changed. */
+/** Where a setting is defined, which determines how it is edited. */
 public sealed interface SettingLocation {
-    /** The file; that of the unit for what only the running process shows. */
+    /**
+     * Returns the file, or the unit file for a setting that is visible only in the running process.
+     */
     String path();
 
-    /** The place in few words, for messages: {@code --flag in /etc/…}. */
+    /** Describes the location for messages. */
     default String at() {
         return path();
     }
 
-    /** The value of a variable as it is written; empty for what is none. */
+    /** Returns the raw value of a variable; empty if the setting is not a variable. */
     default Optional<ValueText> valueText() {
         return Optional.empty();
     }
@@ -23,11 +25,11 @@ public sealed interface SettingLocation {
     /**
      * A value within a file.
      *
-     * @param start where it begins, behind its quote
-     * @param end where it ends, before its quote
+     * @param start the offset after the opening quote
+     * @param end the offset of the closing quote
      */
     record ValueText(String text, int start, int end) {
-        /** The value between two places, without the quotes around all of it. */
+        /** Returns the value between two offsets, without enclosing quotes. */
         static ValueText between(String text, int start, int end) {
             boolean quoted =
                     end - start > 1
@@ -50,10 +52,10 @@ public sealed interface SettingLocation {
     /**
      * A flag on a command line.
      *
-     * @param start where it begins, its name included
-     * @param end where it ends, its value included
-     * @param raw the value as written; empty for none
-     * @param literal whether the line is split at blanks only, as the value of a variable is
+     * @param start the offset of the flag's name
+     * @param end the offset after its value
+     * @param raw the value as written; empty if there is none
+     * @param literal whether the line is split only at whitespace, as a variable's value is
      */
     record Flag(String path, String text, int start, int end, String raw, boolean literal)
             implements SettingLocation {
@@ -63,7 +65,7 @@ public sealed interface SettingLocation {
                 while (from > 0 && isGap(text.charAt(from - 1))) {
                     from--;
                 }
-                // The first word of a variable has no gap before it, but one behind.
+                // The first flag in a variable has no leading space, so remove the trailing one.
                 int to = end;
                 if (from == start) {
                     while (to < text.length() && text.charAt(to) == ' ') {
@@ -89,7 +91,7 @@ public sealed interface SettingLocation {
         }
     }
 
-    /** A word of a unit's {@code Environment=}. */
+    /** An assignment in a unit's {@code Environment=} directive. */
     record UnitVariable(
             String path, String text, ParsedUnitFile.Directive in, UnitWord word, boolean alone)
             implements SettingLocation {
@@ -116,7 +118,7 @@ public sealed interface SettingLocation {
         @Override
         public Optional<ValueText> valueText() {
             int value = text.indexOf('=', word.start()) + 1;
-            // The quotes may stand around the name, too.
+            // The quotes may enclose the name as well.
             return Optional.of(
                     ValueText.isQuote(text.charAt(word.start()))
                             ? new ValueText(text, value, word.end() - 1)
@@ -161,7 +163,7 @@ public sealed interface SettingLocation {
             return List.of(new TextEdit(path, entry.start(), entry.end(), entry.instead(keys)));
         }
 
-        /** Puts another key before this one, in the same mapping. */
+        /** Inserts another key before this one, in the same mapping. */
         TextEdit before(String other) {
             String line =
                     entry.between().isPresent() ? other + ", " : entry.indent() + other + "\n";
@@ -175,11 +177,11 @@ public sealed interface SettingLocation {
     }
 
     /**
-     * A flag in a static pod's manifest, on a line of its own.
+     * A flag on its own line in a static pod manifest.
      *
-     * @param start where its line begins
-     * @param end where the next line begins
-     * @param indent what stands before the flag
+     * @param start the offset of the line
+     * @param end the offset of the next line
+     * @param indent the text before the flag
      */
     record ManifestFlag(String path, int start, int end, String indent) implements SettingLocation {
         List<TextEdit> rewrite(String value, List<ReplacementOption> instead) {
@@ -192,7 +194,7 @@ public sealed interface SettingLocation {
         }
     }
 
-    /** A flag that only the running process shows, because the unit starts a shell. */
+    /** A flag that is visible only in the running process, because the unit starts a wrapper. */
     record Running(String path) implements SettingLocation {
         @Override
         public String at() {

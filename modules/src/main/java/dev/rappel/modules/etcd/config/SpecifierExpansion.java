@@ -5,13 +5,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Expands specifiers and variables as systemd does. What only systemd itself can tell stays as it
- * is written.
- */
+/** Expands specifiers and variables as systemd does, leaving unknown ones unexpanded. */
 final class SpecifierExpansion {
-    /** The specifiers that mean the same in every unit of the system. */
-    private static final Map<String, String> FOLDERS =
+    /** The specifiers that have the same value in every system unit. */
+    private static final Map<String, String> FIXED_SPECIFIERS =
             Map.of(
                     "%",
                     "%",
@@ -31,28 +28,31 @@ final class SpecifierExpansion {
                     "/var/tmp");
 
     private static final String NAME = "[A-Za-z_][A-Za-z0-9_]*";
-    private static final Pattern WORD = Pattern.compile("\\$(" + NAME + ")");
-    private static final Pattern WITHIN = Pattern.compile("\\$(?:\\$|\\{(" + NAME + ")})");
-    private static final Pattern OPEN = Pattern.compile("\\$[{A-Za-z_]|%[A-Za-z]");
+    private static final Pattern BARE_VARIABLE = Pattern.compile("\\$(" + NAME + ")");
+    private static final Pattern BRACED_VARIABLE = Pattern.compile("\\$(?:\\$|\\{(" + NAME + ")})");
+    private static final Pattern UNEXPANDED = Pattern.compile("\\$[{A-Za-z_]|%[A-Za-z]");
 
     private SpecifierExpansion() {}
 
-    /** The variable that a word is and nothing else: it may stand for several words, or none. */
+    /**
+     * Returns the variable's name if the argument is exactly {@code $NAME}, which expands to zero
+     * or more arguments.
+     */
     static Optional<String> variable(UnitWord word) {
-        Matcher whole = WORD.matcher(word.value());
+        Matcher whole = BARE_VARIABLE.matcher(word.value());
         return whole.matches() ? Optional.of(whole.group(1)) : Optional.empty();
     }
 
     /**
-     * Fills in the specifiers.
+     * Expands the specifiers.
      *
-     * @param known what they stand for on the host
+     * @param known the host-specific values
      */
     static String specifiers(String text, Map<String, String> known) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             String letter = i + 1 < text.length() ? text.substring(i + 1, i + 2) : "";
-            String value = known.getOrDefault(letter, FOLDERS.get(letter));
+            String value = known.getOrDefault(letter, FIXED_SPECIFIERS.get(letter));
             if (text.charAt(i) == '%' && value != null) {
                 out.append(value);
                 i++;
@@ -63,9 +63,10 @@ final class SpecifierExpansion {
         return out.toString();
     }
 
-    /** A word on a command line, with the variables within it filled in. */
+    /** Expands the variables inside a command-line argument. */
     static String variables(String text, Map<String, String> environment) {
-        return WITHIN.matcher(text)
+        return BRACED_VARIABLE
+                .matcher(text)
                 .replaceAll(found ->
                         Matcher.quoteReplacement(
                                 found.group(1) == null
@@ -73,8 +74,8 @@ final class SpecifierExpansion {
                                         : environment.getOrDefault(found.group(1), found.group())));
     }
 
-    /** Whether something in it was not filled in, or looks like it. */
+    /** Whether the value appears to contain an unexpanded variable or specifier. */
     static boolean isOpen(String value) {
-        return OPEN.matcher(value).find();
+        return UNEXPANDED.matcher(value).find();
     }
 }

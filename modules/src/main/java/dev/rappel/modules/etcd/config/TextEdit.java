@@ -4,12 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A piece of a file, replaced. Places count in the text as it was found. */
+/** Replaces a range of a file. Offsets refer to the original text. */
 record TextEdit(String path, int start, int end, String instead) {
-    /**
-     * The text of one file with all edits made. What several take out may overlap; other edits of
-     * one another's places are not allowed.
-     */
+    /** Applies all edits to the text of one file. Only deletions may overlap. */
     static String apply(String text, List<TextEdit> edits) {
         StringBuilder out = new StringBuilder();
         int done = 0;
@@ -20,7 +17,7 @@ record TextEdit(String path, int start, int end, String instead) {
         return out.append(text, done, text.length()).toString();
     }
 
-    /** The edits in the order of the text, overlapping ones merged. */
+    /** Sorts the edits by position and merges overlapping ones. */
     private static List<TextEdit> merged(String text, List<TextEdit> edits) {
         List<TextEdit> merged = new ArrayList<>();
         for (TextEdit edit :
@@ -40,12 +37,12 @@ record TextEdit(String path, int start, int end, String instead) {
     }
 
     /**
-     * Two flags that go from the beginning of a variable both take the blank between them; then the
-     * blank behind them is the one too many.
+     * Merges two deletions at the start of a variable. Both cover the space between the flags, so
+     * the space after them must be removed as well.
      */
     private TextEdit with(TextEdit next, String text) {
         if (!instead.isEmpty() || !next.instead.isEmpty()) {
-            throw new IllegalStateException("two edits of one place in " + path);
+            throw new IllegalStateException("overlapping edits in " + path);
         }
         int to = Math.max(end, next.end);
         while (to < text.length() && text.charAt(to) == ' ') {

@@ -6,37 +6,40 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rules for options on the way from one minor to its neighbour. */
+/** The rules for translating options from one minor version to an adjacent one. */
 record TranslationRules(List<Rule> all) {
     /** The effect of a rule. */
     enum Op {
-        /** The option is left out. */
+        /** Removes the option. */
         DROP,
-        /** Another name, the same value. */
+        /** Renames the option and keeps its value. */
         RENAME,
-        /** One value becomes another option or value, or nothing. */
+        /** Replaces one specific value with another option or value, or removes it. */
         VALUE,
         /** A feature gate becomes a flag. */
         UNGATE,
         /** A flag becomes a feature gate. */
         GATE,
-        /** A feature gate is left out. */
+        /** Removes a feature gate. */
         DROP_GATE,
-        /** A feature gate that stands for several others. */
+        /** Expands an umbrella feature gate into individual ones. */
         ALL_GATES,
-        /** A feature gate that is on cannot be had. */
+        /** Refuses the translation if the feature gate is enabled. */
         REFUSE_GATE,
-        /** Anything but the default cannot be had. */
+        /** Refuses any value but the default. */
         REFUSE,
-        /** Another value than that of a second option cannot be had. */
+        /** Refuses a value that differs from that of a second option. */
         SAME,
-        /** A list of several cannot be had. */
+        /** Refuses a list with more than one item. */
         ONE,
-        /** Said where nothing is said, because the default changes. */
+        /** Sets the option explicitly if it is unset, because its default changes. */
         PIN,
-        /** The same, in a configuration file which has another option. */
+        /**
+         * Like {@link #PIN}, but only in a configuration file that sets the {@code from} option, if
+         * any.
+         */
         PIN_FILE,
-        /** Said in any case; must be known to the environment only. */
+        /** Like {@link #PIN}, for an option that the target version needs in order to start. */
         STAY
     }
 
@@ -70,7 +73,7 @@ record TranslationRules(List<Rule> all) {
         return "rules-" + from + "-to-" + to + ".tsv";
     }
 
-    /** The rule for an option with this value. */
+    /** Returns the rule that applies to an option with this value. */
     Optional<Rule> option(String name, String value) {
         return all.stream()
                 .filter(r ->
@@ -93,7 +96,10 @@ record TranslationRules(List<Rule> all) {
                 .findFirst();
     }
 
-    /** The names that this direction makes: to be found there after half of the way. */
+    /**
+     * Returns the option names that these rules produce, which a partly translated configuration
+     * may already contain.
+     */
     Set<String> made() {
         return all.stream()
                 .filter(r -> r.op() != Op.GATE && r.op() != Op.ALL_GATES && !r.to().isEmpty())

@@ -7,28 +7,30 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Finds options of a running member that its unit would not give it now, as after a drop-in was
- * deleted: that leaves no file whose time shows it.
+ * Detects a running member whose options differ from what its unit now specifies. File timestamps
+ * miss some such changes, for example a deleted drop-in.
  */
 public final class UnappliedConfigCheck {
-    /** The variables that etcd and its runtime read; no others are known of a process. */
-    private static final Pattern READ = Pattern.compile("ETCD_.*|GO[A-Z].*");
+    /**
+     * The variables that etcd and the Go runtime read. No others are collected from the process.
+     */
+    private static final Pattern RELEVANT_VARIABLE = Pattern.compile("ETCD_.*|GO[A-Z].*");
 
     private UnappliedConfigCheck() {}
 
     /**
-     * Whether there are any. Where a wrapper stands between the unit and the member, or only
-     * systemd knows what something in the unit stands for, nobody can tell.
+     * Whether the process and the unit differ. Returns false if that cannot be determined, because
+     * of a wrapper or a value that only systemd can expand.
      *
-     * @param common the variables that systemd gives to all that it starts, {@code NAME=value}
+     * @param common the variables that systemd passes to every service, as {@code NAME=value}
      */
     public static boolean in(MemberConfig config, List<String> common) {
         return !config.wrapper()
                 && config.source()
                         .process()
                         .filter(process ->
-                                isOther(flags(config.settings()), flags(process), Map.of())
-                                        || isOther(
+                                differs(flags(config.settings()), flags(process), Map.of())
+                                        || differs(
                                                 variables(config.source()),
                                                 NameValueParser.pairs(process.environment()),
                                                 NameValueParser.pairs(common)))
@@ -36,18 +38,22 @@ public final class UnappliedConfigCheck {
     }
 
     /**
-     * @param told what the unit says
-     * @param besides what may have been told without it
+     * Compares configured and actual values.
+     *
+     * @param configured the values that the unit sets
+     * @param inherited values that the process may have from elsewhere
      */
-    private static boolean isOther(
-            Map<String, String> told, Map<String, String> has, Map<String, String> besides) {
-        if (told.values().stream().anyMatch(SpecifierExpansion::isOpen)) {
+    private static boolean differs(
+            Map<String, String> configured,
+            Map<String, String> actual,
+            Map<String, String> inherited) {
+        if (configured.values().stream().anyMatch(SpecifierExpansion::isOpen)) {
             return false;
         }
-        Map<String, String> all = new HashMap<>(besides);
-        all.putAll(told);
-        return !has.entrySet().containsAll(told.entrySet())
-                || !all.entrySet().containsAll(has.entrySet());
+        Map<String, String> all = new HashMap<>(inherited);
+        all.putAll(configured);
+        return !actual.entrySet().containsAll(configured.entrySet())
+                || !all.entrySet().containsAll(actual.entrySet());
     }
 
     private static Map<String, String> flags(ConfigSources.Running process) {
@@ -63,14 +69,14 @@ public final class UnappliedConfigCheck {
     }
 
     private static Map<String, String> variables(ConfigSources source) {
-        Map<String, String> told =
+        Map<String, String> configured =
                 UnitEnvironment.of(
                                 source,
                                 source.unitFiles().stream()
                                         .map(f -> ParsedUnitFile.of(f.path(), f.text()))
                                         .toList())
                         .values();
-        told.keySet().removeIf(name -> !READ.matcher(name).matches());
-        return told;
+        configured.keySet().removeIf(name -> !RELEVANT_VARIABLE.matcher(name).matches());
+        return configured;
     }
 }

@@ -7,24 +7,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The variables that a unit gives its program, by systemd's rules.
+ * The environment that a systemd unit passes to its process.
  *
- * @param all what counts in the end of {@code Environment=} and then of the files; the last one of
- *     a name is its value
+ * @param all the assignments from {@code Environment=} and then from the environment files; the
+ *     last one for a name wins
  */
 record UnitEnvironment(List<Assigned> all) {
     /**
-     * A variable, given a value somewhere.
+     * One variable assignment.
      *
-     * @param value with the specifiers filled in
+     * @param value the value, with specifiers expanded
      */
     record Assigned(String name, String value, SettingLocation place) {
-        /** Whether a word of {@code UnsetEnvironment=} means it: its name, or all of it. */
+        /** Whether an {@code UnsetEnvironment=} entry matches, by name or as a full assignment. */
         private boolean isOf(String word) {
             return word.equals(name) || word.equals(name + "=" + value);
         }
 
-        /** The option that etcd takes it for; empty for what is none. */
+        /** Returns the etcd option that this variable sets, if any. */
         private Optional<ConfigSetting> option() {
             return name.equals("ETCD_UNSUPPORTED_ARCH") || name.equals("ETCD_CONFIG_FILE")
                     ? Optional.empty()
@@ -64,7 +64,7 @@ record UnitEnvironment(List<Assigned> all) {
                 all.add(new Assigned(variable.name(), variable.value(), place));
             }
         }
-        // systemd does this last, wherever the directive stands.
+        // systemd applies this last, regardless of the directive's position.
         all.removeIf(one -> unset.stream().anyMatch(one::isOf));
         return new UnitEnvironment(all);
     }
@@ -105,8 +105,8 @@ record UnitEnvironment(List<Assigned> all) {
     }
 
     /**
-     * Every occurrence of every option of etcd's. A package's file is overruled and never edited,
-     * so what it says counts only where nobody says otherwise.
+     * Returns every occurrence of every etcd option. Package-owned files are never edited, so their
+     * assignments are included only if not overridden.
      */
     List<ConfigSetting> options() {
         List<ConfigSetting> found = new ArrayList<>();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits a line of a unit into words by systemd's rules for quotes, escapes and continued lines.
+ * Splits a unit directive's value by systemd's rules for quotes, escapes and continuation lines.
  */
 final class UnitWordSplitter {
     private final String text;
@@ -26,7 +26,7 @@ final class UnitWordSplitter {
         return found;
     }
 
-    /** A word that systemd reads as this value; specifiers in it keep their meaning. */
+    /** Quotes a value for systemd, leaving specifiers and variables active. */
     static String quoted(String value) {
         if (value.matches("[A-Za-z0-9_./:,=@%+\\[\\]{}$*-]+")) {
             return value;
@@ -34,7 +34,7 @@ final class UnitWordSplitter {
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
-    /** The same, for a value that holds no specifier and no variable. */
+    /** Quotes a value for systemd, also escaping specifiers and variables. */
     static String literal(String value) {
         return quoted(value.replace("%", "%%").replace("$", "$$"));
     }
@@ -54,7 +54,7 @@ final class UnitWordSplitter {
         return false;
     }
 
-    /** Comment lines may stand between continued lines. */
+    /** Skips comment lines between continuation lines. */
     private void skipComments() {
         while (at < end) {
             int line = at;

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Translates {@code UnsetEnvironment=}, which systemd obeys last, whatever else is said of a
- * variable.
+ * Keeps {@code UnsetEnvironment=}, which overrides every assignment, consistent with a translation.
  *
- * @param here the variables that there are afterwards
- * @param gone those that there are no more
+ * @param here the variables that are set afterwards
+ * @param gone the variables that are removed
  */
 record UnsetEnvironmentUpdate(Set<String> here, Set<String> gone) {
     static UnsetEnvironmentUpdate of(
@@ -30,14 +29,16 @@ record UnsetEnvironmentUpdate(Set<String> here, Set<String> gone) {
         return new UnsetEnvironmentUpdate(here, gone);
     }
 
-    /** The variables that must be unset because a unit that cannot be edited has them. */
+    /**
+     * Returns the removed variables that a package-owned unit sets, which the drop-in must unset.
+     */
     List<String> over(ParsedUnitFile unit) {
         return gone.stream()
                 .filter(name -> unit.variables().stream().anyMatch(v -> v.startsWith(name + "=")))
                 .toList();
     }
 
-    /** Takes out of a unit what must not be unset any more. */
+    /** Returns the edits that stop a unit from unsetting variables that are now needed. */
     List<TextEdit> within(ParsedUnitFile unit) {
         List<TextEdit> edits = new ArrayList<>();
         for (ParsedUnitFile.Directive directive : unit.service("UnsetEnvironment")) {

@@ -1,9 +1,9 @@
 /**
- * A member's configuration: read from whatever a host keeps it in (unit, drop-ins, EnvironmentFile,
- * YAML file, wrapper), brought to a neighbouring minor or given other values, with nothing else in
- * those files changed.
+ * Parses a member's configuration (unit, drop-ins, EnvironmentFile, YAML file, wrapper), and
+ * translates it to an adjacent minor version or changes its values, leaving the rest of each file
+ * intact.
  *
- * <p>Pure: texts in, texts out. Must not know hosts, modules of the engine, or clusters.
+ * <p>This package only transforms text. It must not depend on hosts, engine modules or clusters.
  */
 @NullMarked
 package dev.rappel.modules.etcd.config;

@@ -473,7 +473,7 @@ final class ConfigTranslatorTest {
                                         "")
                                 .refusals())
                 .singleElement()
-                .satisfies(r -> assertThat(r.why()).contains("cannot say it"));
+                .satisfies(r -> assertThat(r.why()).contains("has no key for it"));
     }
 
     /** etcd reads its file as JSON, and a wrong kind of value ends it. */
@@ -505,7 +505,7 @@ final class ConfigTranslatorTest {
                         OptionSetter.set(config, V37, Map.of("corrupt-check-time", "5 min"), "")
                                 .refusals())
                 .singleElement()
-                .satisfies(r -> assertThat(r.why()).contains("does not take the value 5 min"));
+                .satisfies(r -> assertThat(r.why()).contains("does not accept the value 5 min"));
     }
 
     @Test

@@ -41,7 +41,7 @@ final class FileValueCheckTest {
                 "auto-compaction-retention: 1; quotes around it",
                 "metrics: yes # all; quotes around it",
                 "log-outputs: stderr; a list",
-                "host-whitelist: [a]; a text",
+                "host-whitelist: [a]; a string",
                 "client-transport-security:|client-cert-auth: 'false'; true or false"
             })
     void what_etcd_does_not_take_is_told(String line, String why) {

@@ -28,7 +28,7 @@ final class OptionResourceCostsTest {
         assertThat(cost(6, "auto-compaction-retention", "1000", "revision"))
                 .isEqualTo("the last 1000 changes stay on disk");
         assertThat(cost(6, "auto-compaction-retention", "0", ""))
-                .isEqualTo("all changes stay on disk until somebody compacts them");
+                .isEqualTo("all changes stay on disk until they are compacted manually");
         assertThat(cost(6, "name", "etcd1", "")).isEmpty();
     }
 }
