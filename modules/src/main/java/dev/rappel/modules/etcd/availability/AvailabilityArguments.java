@@ -9,29 +9,30 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.availability}. */
 public record AvailabilityArguments(
-        @Doc("`watched`: from now to the end of the run.") @DefaultValue("watched") State state,
+        @Doc("`watched`: monitor the cluster from now until the end of the run.")
+                @DefaultValue("watched")
+                State state,
         @Doc(
-                        "How often each member is asked; they take turns, so that three of them see a gap"
-                                + " three times as finely.")
+                        "The interval between probes of each member. Probes are staggered, so three members give three times the resolution.")
                 @DefaultValue("25ms")
                 @ExampleValue("100ms")
                 Duration every,
-        @Doc("Whether to write too, to `write_key` alone.")
+        @Doc("Whether to probe writes as well. Only `write_key` is written.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean writes,
-        @Doc("The key that is written to; it is left behind, so nobody else may use it.")
+        @Doc("The key for write probes. It is not deleted afterwards, and nothing else may use it.")
                 @DefaultValue("rappel/availability")
                 @ExampleValue("ops/probe")
                 String writeKey,
         @FlattenedRecord MemberAccess access) {
 
-    private static final Duration SHORTEST = Duration.ofMillis(5);
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(5);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
 
     public AvailabilityArguments {
-        if (every.compareTo(SHORTEST) < 0 || every.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("`every` is between 5ms and 10s");
+        if (every.compareTo(MIN_INTERVAL) < 0 || every.compareTo(MAX_INTERVAL) > 0) {
+            throw new IllegalArgumentException("`every` must be between 5ms and 10s");
         }
         if (writeKey.isEmpty()) {
             throw new IllegalArgumentException("`write_key` is empty");

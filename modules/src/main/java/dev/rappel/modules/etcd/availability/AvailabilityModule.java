@@ -17,29 +17,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Watches the cluster as its clients see it, from this task to the end of the run. */
+/** Monitors the cluster's availability to clients, from this task until the end of the run. */
 public final class AvailabilityModule
         implements Module<AvailabilityArguments, AvailabilityModule.State> {
-    /** Whether it is watched. */
+    /** Whether monitoring has started. */
     public record State(boolean watched) {}
 
     private static final String NAME = "availability";
-    private static final Duration BEGINNING = Duration.ofSeconds(20);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
 
     public static final ModuleSpec<AvailabilityArguments> SPEC =
             ModuleSpec.of(
                     "etcd.availability",
                     AvailabilityArguments.class,
                     """
-                    The cluster is watched as its clients see it, from this task to the end of the run: a \
-                    linearizable read through every member, over and over, and writes to one key where asked \
-                    for. A read that one member leaves unanswered is asked of the others; an error is one that \
-                    none answers in two seconds. Told at the end: errors, the longest time without an answer, \
-                    elections and how long each member was away, by phase: each host of a roll is one, tasks \
-                    of a roll that have `lead` in their name are another, and so is each other task.\
+                    Monitors the cluster's availability to clients from this task until the end \
+                    of the run, with continuous linearizable reads through every member and \
+                    optional writes to one key. A read that fails on one member is retried on \
+                    the others, and counts as an error if none answers within two seconds. The \
+                    final report shows errors, the longest gap between answers, elections and \
+                    each member's downtime, by phase. Each host of a roll is one phase, the \
+                    leadership transfers of a roll are another, and so is each other task.\
                     """,
                     """
-                    - name: The cluster is watched
+                    - name: Monitor availability
                       etcd.availability:
                         every: 25ms
                       become: true
@@ -89,8 +90,8 @@ public final class AvailabilityModule
                 });
         Optional<AvailabilityProber> prober = Objects.requireNonNull(started.get());
         if (prober.isPresent()) {
-            // The next task must be watched from its beginning.
-            prober.get().ready(BEGINNING);
+            // Wait for the probes to start, so that they cover all of the next task.
+            prober.get().ready(STARTUP_TIMEOUT);
         }
         return ModuleCall.nothing();
     }

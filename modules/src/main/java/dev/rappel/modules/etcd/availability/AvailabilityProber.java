@@ -19,16 +19,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Asks every member for a linearizable read, over and over. A read that one member does not answer
- * is asked of the next, as a client that knows all members does; an error is one that none answers.
+ * Continuously sends linearizable reads to every member. Like a client with several endpoints, it
+ * retries a failed read on the other members, and counts an error only if all of them fail.
  */
 final class AvailabilityProber implements BackgroundTask {
-    private static final Duration CALL = Duration.ofSeconds(1);
-    private static final Duration FIRST_CALL = Duration.ofSeconds(5);
-    private static final Duration WHOLE = Duration.ofSeconds(2);
-    private static final Duration WHILE_AWAY = Duration.ofMillis(100);
-    private static final Duration BEFORE_REDIAL = Duration.ofSeconds(1);
-    private static final Duration ENDING = Duration.ofSeconds(2);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration FIRST_CALL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TOTAL_READ_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration FAILURE_BACKOFF = Duration.ofMillis(100);
+    private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
     private static final String HAND_OVER = "hand-over";
 
     private final List<ProbeConnection> members = new ArrayList<>();
@@ -36,15 +36,15 @@ final class AvailabilityProber implements BackgroundTask {
     private final AvailabilityArguments args;
     private final long start = System.nanoTime();
     private final AvailabilityRecorder recorder = new AvailabilityRecorder(start);
-    private final CountDownLatch undialled;
-    private volatile boolean over;
+    private final CountDownLatch firstAttempts;
+    private volatile boolean stopped;
 
     private AvailabilityProber(List<HostAccess> hosts, ModuleCall<AvailabilityArguments> call) {
         this.args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, AvailabilityArguments::access);
         AtomicLong cluster = new AtomicLong();
         hosts.forEach(h -> members.add(new ProbeConnection(h, connections.of(h), cluster)));
-        undialled = new CountDownLatch(hosts.size());
+        firstAttempts = new CountDownLatch(hosts.size());
     }
 
     static AvailabilityProber start(
@@ -60,9 +60,9 @@ final class AvailabilityProber implements BackgroundTask {
         return prober;
     }
 
-    /** Waits until every member has been reached once, or has turned out not to be reached. */
+    /** Waits until the first connection attempt to every member has finished. */
     void ready(Duration deadline) throws InterruptedException {
-        boolean _ = undialled.await(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        boolean _ = firstAttempts.await(deadline.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private interface Loop {
@@ -77,7 +77,7 @@ final class AvailabilityProber implements BackgroundTask {
                             try {
                                 loop.run();
                             } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt(); // it is over
+                                Thread.currentThread().interrupt(); // the prober is stopping
                             }
                         }));
     }
@@ -85,29 +85,29 @@ final class AvailabilityProber implements BackgroundTask {
     private void ask(int number) throws InterruptedException {
         ProbeConnection member = members.get(number);
         boolean first = true;
-        while (!over) {
+        while (!stopped) {
             boolean open = member.isOpen() || dial(member);
             if (first && open && member.isLearner()) {
                 member.close();
-                undialled.countDown();
+                firstAttempts.countDown();
                 return;
             }
             if (first) {
                 first = false;
                 if (open) {
-                    // Handshakes, ours and the member's, say nothing of how it serves.
-                    Optional<RevisionAndTerm> _ = read(member, FIRST_CALL);
+                    // Warm up: connection handshakes should not count as latency.
+                    Optional<RevisionAndTerm> _ = read(member, FIRST_CALL_TIMEOUT);
                 }
                 recorder.member(member.host(), System.nanoTime());
-                undialled.countDown();
+                firstAttempts.countDown();
             }
             if (!open) {
-                elsewhere(number, System.nanoTime());
-                Thread.sleep(BEFORE_REDIAL);
+                retryOnOthers(number, System.nanoTime());
+                Thread.sleep(RECONNECT_DELAY);
                 continue;
             }
             long begun = System.nanoTime();
-            Optional<RevisionAndTerm> answer = read(member, CALL);
+            Optional<RevisionAndTerm> answer = read(member, CALL_TIMEOUT);
             long now = System.nanoTime();
             if (answer.isPresent()) {
                 recorder.answered(member.host(), now);
@@ -115,30 +115,30 @@ final class AvailabilityProber implements BackgroundTask {
                 if (args.writes()) {
                     member.renew();
                 }
-            } else if (!over) {
-                elsewhere(number, begun);
+            } else if (!stopped) {
+                retryOnOthers(number, begun);
             }
             Thread.sleep(
                     untilTurn(
                             Duration.ofNanos(System.nanoTime() - start),
-                            answer.isPresent() ? Duration.ZERO : WHILE_AWAY,
+                            answer.isPresent() ? Duration.ZERO : FAILURE_BACKOFF,
                             args.every().multipliedBy(number).dividedBy(members.size()),
                             args.every()));
         }
     }
 
     /**
-     * The time until a member is asked again. Each has its own part of the time between two
-     * questions, however long answers take: so gaps are seen as finely as can be; pure.
+     * Returns the delay until a member's next probe. Each member has a fixed slot in the interval,
+     * regardless of response times, so that probes stay evenly spread.
      *
-     * @param now since the beginning
-     * @param pause how long it is left alone in any case
-     * @param part when its first turn is
+     * @param now the time since the prober started
+     * @param pause the minimum delay
+     * @param offset the offset of the member's slot
      */
-    static Duration untilTurn(Duration now, Duration pause, Duration part, Duration every) {
-        Duration since = now.plus(pause).minus(part);
+    static Duration untilTurn(Duration now, Duration pause, Duration offset, Duration every) {
+        Duration since = now.plus(pause).minus(offset);
         long turns = Math.floorDiv(since.toNanos(), every.toNanos()) + 1;
-        return every.multipliedBy(turns).plus(part).minus(now);
+        return every.multipliedBy(turns).plus(offset).minus(now);
     }
 
     private boolean dial(ProbeConnection member) throws InterruptedException {
@@ -146,7 +146,7 @@ final class AvailabilityProber implements BackgroundTask {
             member.open();
             return true;
         } catch (Failure | RuntimeException e) {
-            return false; // whatever it is, the member does not answer
+            return false; // any error counts as unavailable
         }
     }
 
@@ -159,8 +159,8 @@ final class AvailabilityProber implements BackgroundTask {
         }
     }
 
-    /** Asks other members a question that one left unanswered, those first that were well. */
-    private void elsewhere(int number, long begun) throws InterruptedException {
+    /** Retries a failed read on the other members, healthy ones first. */
+    private void retryOnOthers(int number, long begun) throws InterruptedException {
         List<ProbeConnection> others = new ArrayList<>();
         for (int i = 1; i < members.size(); i++) {
             ProbeConnection other = members.get((number + i) % members.size());
@@ -171,32 +171,33 @@ final class AvailabilityProber implements BackgroundTask {
             }
         }
         for (ProbeConnection other : others) {
-            Duration left = WHOLE.minusNanos(System.nanoTime() - begun);
-            if (over || left.isNegative() || left.isZero()) {
+            Duration left = TOTAL_READ_TIMEOUT.minusNanos(System.nanoTime() - begun);
+            if (stopped || left.isNegative() || left.isZero()) {
                 break;
             }
-            Optional<RevisionAndTerm> answer = read(other, left.compareTo(CALL) < 0 ? left : CALL);
+            Optional<RevisionAndTerm> answer =
+                    read(other, left.compareTo(CALL_TIMEOUT) < 0 ? left : CALL_TIMEOUT);
             if (answer.isPresent()) {
                 recorder.served(begun, System.nanoTime(), answer.get().term());
                 return;
             }
         }
-        if (!over && undialled.getCount() == 0) {
+        if (!stopped && firstAttempts.getCount() == 0) {
             recorder.failed();
         }
     }
 
-    /** A write is never asked twice: whether the first one was done cannot be told. */
+    /** Sends write probes. A failed write is never retried, because it may have been applied. */
     private void write() throws InterruptedException {
         long count = 0;
-        while (!over) {
+        while (!stopped) {
             ProbeConnection member = members.get((int) (count++ % members.size()));
             if (member.takesWrites()) {
                 try {
-                    member.write(args.writeKey(), String.valueOf(count), CALL);
+                    member.write(args.writeKey(), String.valueOf(count), CALL_TIMEOUT);
                     recorder.wrote(System.nanoTime());
                 } catch (Failure | RuntimeException e) {
-                    if (!over) {
+                    if (!stopped) {
                         recorder.writeFailed();
                     }
                 }
@@ -225,13 +226,13 @@ final class AvailabilityProber implements BackgroundTask {
 
     @Override
     public Value.Fields end() {
-        over = true;
+        stopped = true;
         threads.forEach(Thread::interrupt);
-        Countdown countdown = new Countdown(ENDING);
+        Countdown countdown = new Countdown(SHUTDOWN_TIMEOUT);
         boolean interrupted = false;
         for (Thread thread : threads) {
             try {
-                boolean _ = thread.join(ENDING.minus(countdown.elapsed()));
+                boolean _ = thread.join(SHUTDOWN_TIMEOUT.minus(countdown.elapsed()));
             } catch (InterruptedException e) {
                 interrupted = true;
             }
@@ -244,11 +245,14 @@ final class AvailabilityProber implements BackgroundTask {
         return AvailabilityText.fields(recorder.total(), phases());
     }
 
-    /** A host that did not lead has handed nothing over. */
+    /**
+     * Returns the statistics by phase, omitting the leadership transfer if the leader never
+     * changed.
+     */
     private SequencedMap<String, PhaseStatistics> phases() {
         SequencedMap<String, PhaseStatistics> phases = recorder.byPhase();
-        PhaseStatistics handed = phases.get(HAND_OVER);
-        if (handed != null && handed.leaderChanges == 0) {
+        PhaseStatistics transfer = phases.get(HAND_OVER);
+        if (transfer != null && transfer.leaderChanges == 0) {
             phases.remove(HAND_OVER);
         }
         return phases;

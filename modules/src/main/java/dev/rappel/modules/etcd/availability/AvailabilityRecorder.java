@@ -12,15 +12,13 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Records which member answered when, phase by phase. Safe for many threads; times are those of
- * {@link System#nanoTime}.
+ * Records probe results by phase. Thread-safe; times come from {@link System#nanoTime}.
  *
- * <p>A gap is the time between two successes that follow one another; before the first one there is
- * none. It belongs to the phase in which its middle lies, for the one that caused it holds most of
- * it.
+ * <p>A gap is the time between two consecutive successes. It is attributed to the phase that
+ * contains its midpoint, which is usually the phase that caused it.
  */
 final class AvailabilityRecorder {
-    /** Before the run says what it does. */
+    /** The name of the phase before the run reports its first task. */
     static final String FIRST = "beginning";
 
     private final SequencedMap<String, PhaseStatistics> phases = new LinkedHashMap<>();
@@ -31,7 +29,7 @@ final class AvailabilityRecorder {
     private Optional<Long> writeSuccess = Optional.empty();
     private long term;
 
-    /** The figures since the last sample. */
+    /** The statistics since the last sample. */
     private PhaseStatistics sample = new PhaseStatistics();
 
     private record Begin(long at, PhaseStatistics tally) {}
@@ -53,12 +51,12 @@ final class AvailabilityRecorder {
         begins.add(new Begin(now, next));
     }
 
-    /** Notes the first question to a member: from here on its silence counts. */
+    /** Records the first probe of a member, from which its gaps are measured. */
     synchronized void member(String host, long now) {
         memberSuccess.putIfAbsent(host, now);
     }
 
-    /** A member answered its own probe. */
+    /** Records that a member answered its own probe. */
     synchronized void answered(String host, long now) {
         Long before = memberSuccess.put(host, now);
         if (before != null) {
@@ -66,7 +64,7 @@ final class AvailabilityRecorder {
         }
     }
 
-    /** A client of all members had its read answered. */
+    /** Records a read that succeeded on some member. */
     synchronized void served(long begun, long now, long seenTerm) {
         PhaseStatistics tally = current();
         tally.probes++;
@@ -84,7 +82,7 @@ final class AvailabilityRecorder {
         }
     }
 
-    /** A client of all members had its read answered by none. */
+    /** Records a read that failed on all members. */
     synchronized void failed() {
         current().probes++;
         current().errors++;
@@ -105,7 +103,7 @@ final class AvailabilityRecorder {
         sample.errors++;
     }
 
-    /** The figures since the last time, a silence that lasts now included. */
+    /** Returns and resets the statistics since the last sample, including any ongoing gap. */
     synchronized Value.Fields sample(long now) {
         PhaseStatistics last = sample;
         sample = new PhaseStatistics();
@@ -115,11 +113,11 @@ final class AvailabilityRecorder {
                         .put("latency_ms", new Value.Decimal(last.latencies.p99().toNanos() / 1e6))
                         .put("gap_ms", last.gap.toMillis())
                         .put("errors", last.errors);
-        // Until a member has told its term, none is known.
+        // The term is unknown until the first response.
         return (term > 0 ? figures.put("term", Long.toString(term)) : figures).fields();
     }
 
-    /** Silence that lasts to the end is a gap too. */
+    /** Ends the recording, counting any ongoing gaps. */
     synchronized void end(long now, boolean writes) {
         long read = success.orElse(start);
         at(read, now).gap(Duration.ofNanos(now - read));
@@ -138,7 +136,7 @@ final class AvailabilityRecorder {
         return total;
     }
 
-    /** The phases in which anything was asked, in the order in which they began. */
+    /** Returns the phases that had any probes, in the order in which they began. */
     synchronized SequencedMap<String, PhaseStatistics> byPhase() {
         SequencedMap<String, PhaseStatistics> copies = new LinkedHashMap<>();
         phases.forEach((name, tally) -> {
@@ -151,7 +149,7 @@ final class AvailabilityRecorder {
         return copies;
     }
 
-    /** Answers may be told out of their order. */
+    /** Returns the later time, because responses may be recorded out of order. */
     private static long later(Optional<Long> before, long now) {
         return before.filter(b -> b > now).orElse(now);
     }

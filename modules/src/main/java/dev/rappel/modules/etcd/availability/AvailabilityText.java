@@ -9,13 +9,16 @@ import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/** Text about the cluster's availability, for people and for the journal; pure. */
+/** Formats availability statistics for the terminal and the journal. */
 final class AvailabilityText {
-    /** A member that kept an answer back for less was not away: it had something else to do. */
-    private static final Duration AWAY = Duration.ofMillis(250);
+    /**
+     * A member is reported as unavailable only after a gap this long; shorter ones are normal under
+     * load.
+     */
+    private static final Duration MIN_OUTAGE = Duration.ofMillis(250);
 
     private static final String LEGEND =
-            "(gap: no member answered a read; away: that one member did not, the longest time)";
+            "(gap: the longest time that no member answered a read; away: the longest time that a single member did not)";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final double MILLIS = 1e3;
@@ -23,29 +26,29 @@ final class AvailabilityText {
 
     private AvailabilityText() {}
 
-    static String line(PhaseStatistics tally) {
-        return count(tally.errors + tally.writeErrors)
-                + (tally.errors + tally.writeErrors == 1 ? " error" : " errors")
+    static String line(PhaseStatistics statistics) {
+        return count(statistics.errors + statistics.writeErrors)
+                + (statistics.errors + statistics.writeErrors == 1 ? " error" : " errors")
                 + ", longest gap "
-                + time(tally.gap)
+                + time(statistics.gap)
                 + ", p99 "
-                + time(tally.latencies.p99())
+                + time(statistics.latencies.p99())
                 + "  ("
-                + count(tally.probes)
+                + count(statistics.probes)
                 + " probes)";
     }
 
     /**
-     * A line for each phase.
+     * Formats a table with one row per phase.
      *
-     * @param every how often a member was asked: for that long it is silent anyway
+     * @param every the probe interval, which is added to the threshold for reporting a member's gap
      */
     static List<String> table(
             PhaseStatistics total,
             SequencedMap<String, PhaseStatistics> phases,
             boolean writes,
             Duration every) {
-        Duration away = every.plus(AWAY);
+        Duration away = every.plus(MIN_OUTAGE);
         List<List<String>> rows = new ArrayList<>();
         rows.add(
                 cells(
@@ -53,7 +56,7 @@ final class AvailabilityText {
                         List.of("phase", "time", "probes", "errors", "longest gap", "p99"),
                         List.of("writes", "failed", "longest gap"),
                         List.of("elections", "away")));
-        phases.forEach((name, tally) -> rows.add(row(name, tally, writes, away)));
+        phases.forEach((name, statistics) -> rows.add(row(name, statistics, writes, away)));
         rows.add(row("all", total, writes, away));
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
@@ -63,26 +66,29 @@ final class AvailabilityText {
             }
         });
         List<String> lines = new ArrayList<>();
-        rows.forEach(row -> lines.add(laid(row, widths)));
+        rows.forEach(row -> lines.add(formatRow(row, widths)));
         lines.add(LEGEND);
         return lines;
     }
 
     private static List<String> row(
-            String name, PhaseStatistics tally, boolean writes, Duration away) {
+            String name, PhaseStatistics statistics, boolean writes, Duration away) {
         return cells(
                 writes,
                 List.of(
                         name,
-                        time(Duration.ofNanos(tally.nanos)),
-                        count(tally.probes),
-                        count(tally.errors),
-                        time(tally.gap),
-                        time(tally.latencies.p99())),
-                List.of(count(tally.writes), count(tally.writeErrors), time(tally.writeGap)),
+                        time(Duration.ofNanos(statistics.nanos)),
+                        count(statistics.probes),
+                        count(statistics.errors),
+                        time(statistics.gap),
+                        time(statistics.latencies.p99())),
                 List.of(
-                        count(tally.leaderChanges),
-                        tally.memberGaps.entrySet().stream()
+                        count(statistics.writes),
+                        count(statistics.writeErrors),
+                        time(statistics.writeGap)),
+                List.of(
+                        count(statistics.leaderChanges),
+                        statistics.memberGaps.entrySet().stream()
                                 .filter(e -> e.getValue().compareTo(away) >= 0)
                                 .map(e -> e.getKey() + " " + time(e.getValue()))
                                 .collect(Collectors.joining(", "))));
@@ -98,8 +104,8 @@ final class AvailabilityText {
         return cells;
     }
 
-    /** Words to the left, numbers to the right. */
-    private static String laid(List<String> row, int[] widths) {
+    /** Pads a row, aligning text left and numbers right. */
+    private static String formatRow(List<String> row, int[] widths) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < widths.length; i++) {
             String blank = " ".repeat(widths[i] - row.get(i).length());
@@ -112,23 +118,23 @@ final class AvailabilityText {
     static Value.Fields fields(
             PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases) {
         List<Value> items = new ArrayList<>();
-        phases.forEach((name, tally) ->
-                items.add(numbers(new ResultBuilder().put("phase", name), tally).fields()));
+        phases.forEach((name, statistics) ->
+                items.add(numbers(new ResultBuilder().put("phase", name), statistics).fields()));
         return numbers(new ResultBuilder(), total).put("phases", new Value.Items(items)).fields();
     }
 
-    private static ResultBuilder numbers(ResultBuilder into, PhaseStatistics tally) {
+    private static ResultBuilder numbers(ResultBuilder into, PhaseStatistics statistics) {
         ResultBuilder members = new ResultBuilder();
-        tally.memberGaps.forEach((host, gap) -> members.put(host, millis(gap)));
-        return into.put("milliseconds", millis(Duration.ofNanos(tally.nanos)))
-                .put("probes", tally.probes)
-                .put("errors", tally.errors)
-                .put("longest_gap_ms", millis(tally.gap))
-                .put("p99_ms", millis(tally.latencies.p99()))
-                .put("writes", tally.writes)
-                .put("write_errors", tally.writeErrors)
-                .put("longest_write_gap_ms", millis(tally.writeGap))
-                .put("elections", tally.leaderChanges)
+        statistics.memberGaps.forEach((host, gap) -> members.put(host, millis(gap)));
+        return into.put("milliseconds", millis(Duration.ofNanos(statistics.nanos)))
+                .put("probes", statistics.probes)
+                .put("errors", statistics.errors)
+                .put("longest_gap_ms", millis(statistics.gap))
+                .put("p99_ms", millis(statistics.latencies.p99()))
+                .put("writes", statistics.writes)
+                .put("write_errors", statistics.writeErrors)
+                .put("longest_write_gap_ms", millis(statistics.writeGap))
+                .put("elections", statistics.leaderChanges)
                 .put("longest_gap_of_members_ms", members.fields());
     }
 
@@ -136,7 +142,7 @@ final class AvailabilityText {
         return new Value.Whole(Math.round(time.toNanos() / NANOS_PER_MILLI));
     }
 
-    /** {@code 38 ms}, {@code 4.3 s}, {@code 12 s}, {@code 3m 5s}. */
+    /** Formats a duration as {@code 38 ms}, {@code 4.3 s}, {@code 12 s} or {@code 3m 5s}. */
     static String time(Duration time) {
         if (time.compareTo(SECOND) < 0) {
             return Math.round(time.toNanos() / NANOS_PER_MILLI) + " ms";
@@ -148,7 +154,7 @@ final class AvailabilityText {
         return time.toMinutes() + "m " + time.toSecondsPart() + "s";
     }
 
-    /** {@code 1 240}. */
+    /** Formats a number with spaces between groups of digits, as in {@code 1 240}. */
     static String count(long number) {
         return String.format(Locale.ROOT, "%,d", number).replace(',', ' ');
     }

@@ -4,14 +4,11 @@ import java.time.Duration;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/**
- * The figures of one phase. Not for several threads: {@link AvailabilityRecorder} keeps watch over
- * it.
- */
+/** The probe statistics of one phase. Not thread-safe; guarded by {@link AvailabilityRecorder}. */
 final class PhaseStatistics {
     final LatencyHistogram latencies = new LatencyHistogram();
 
-    /** By host, the longest time in which its member answered nothing. */
+    /** The longest time that each member did not respond, by host. */
     final SequencedMap<String, Duration> memberGaps = new TreeMap<>();
 
     long nanos;

@@ -13,21 +13,22 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The prober's own line to one member; made anew when it is of no use any more. */
+/** The prober's dedicated connection to one member, which is reopened when it becomes unusable. */
 final class ProbeConnection {
-    private static final Duration OPENING = Duration.ofSeconds(5);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(5);
 
     private final HostAccess host;
     private final MemberAccess access;
     private final AtomicReference<Optional<EtcdClient>> open =
             new AtomicReference<>(Optional.empty());
     private final AtomicLong cluster;
-    private volatile boolean well;
-    private volatile boolean ended;
+    private volatile boolean healthy;
+    private volatile boolean closed;
 
     /**
-     * @param cluster the number of the cluster that is watched; 0 until the first member has told
-     *     it
+     * Creates an unopened connection.
+     *
+     * @param cluster the ID of the monitored cluster; 0 until the first member reports it
      */
     ProbeConnection(HostAccess host, MemberAccess access, AtomicLong cluster) {
         this.host = host;
@@ -39,9 +40,9 @@ final class ProbeConnection {
         return host.name();
     }
 
-    /** Whether it answered when it was asked last. */
+    /** Whether the last read succeeded. */
     boolean isWell() {
-        return well;
+        return healthy;
     }
 
     private Optional<EtcdClient> rpc() {
@@ -56,52 +57,52 @@ final class ProbeConnection {
         EtcdClient rpc = MemberConnector.own(host, access);
         boolean ours = false;
         try {
-            ours = isOurs(rpc, OPENING);
+            ours = isOurs(rpc, OPEN_TIMEOUT);
         } finally {
             if (!ours) {
                 rpc.close();
             }
         }
         if (!ours) {
-            throw stranger();
+            throw wrongCluster();
         }
         Objects.requireNonNull(open.getAndSet(Optional.of(rpc))).ifPresent(EtcdClient::close);
-        if (ended) {
+        if (closed) {
             close();
         }
     }
 
     RevisionAndTerm read(Duration deadline) throws Failure, InterruptedException {
-        EtcdClient rpc = line();
-        if (!well) {
+        EtcdClient rpc = client();
+        if (!healthy) {
             rpc.hurry();
         }
         try {
             RevisionAndTerm answer = rpc.read(deadline);
-            if (!well && !isOurs(rpc, deadline)) {
-                hangUp(rpc);
-                throw stranger();
+            if (!healthy && !isOurs(rpc, deadline)) {
+                disconnect(rpc);
+                throw wrongCluster();
             }
-            well = true;
+            healthy = true;
             return answer;
         } catch (Failure e) {
-            well = false;
+            healthy = false;
             if (e.kind() == Failure.Kind.REFUSED || e.is(RpcReason.TLS)) {
-                hangUp(rpc); // its token or certificate is one of before the member's restart
+                disconnect(rpc); // its token or certificate predates the member's restart
             }
             throw e;
         }
     }
 
     /**
-     * Whether it is a member of the cluster that is watched. What was away may have given its
-     * address to somebody else, who must not get our writes. One that does not tell us is taken for
-     * ours.
+     * Whether the member belongs to the monitored cluster. After an outage another cluster may
+     * listen at the same address, and must not receive the write probes. A member that refuses the
+     * status request is assumed to belong.
      */
     private boolean isOurs(EtcdClient rpc, Duration deadline) throws Failure, InterruptedException {
         try {
-            long answers = rpc.status(deadline).cluster();
-            return cluster.compareAndSet(0, answers) || cluster.get() == answers;
+            long clusterId = rpc.status(deadline).cluster();
+            return cluster.compareAndSet(0, clusterId) || cluster.get() == clusterId;
         } catch (Failure e) {
             if (e.kind() == Failure.Kind.REFUSED) {
                 return true;
@@ -110,48 +111,48 @@ final class ProbeConnection {
         }
     }
 
-    private Failure stranger() {
+    private Failure wrongCluster() {
         return Failure.of(Failure.Kind.FAILED, "a member of another cluster answers on " + host());
     }
 
     /**
-     * Whether a write can only get to the member that was found to be ours: a line that connects
-     * again by itself hands what waits for it to whoever answers then.
+     * Whether a write can only reach the verified member. A channel that reconnects would deliver
+     * queued writes to whichever server answers then.
      */
     boolean takesWrites() {
-        return well && rpc().filter(EtcdClient::stands).isPresent();
+        return healthy && rpc().filter(EtcdClient::stands).isPresent();
     }
 
-    /** Makes it fit for writes again once the member is back. */
+    /** Reconnects if necessary, so that writes can resume once the member is back. */
     void renew() throws InterruptedException {
         if (!takesWrites()) {
             try {
                 open();
             } catch (Failure | RuntimeException e) {
-                // It is tried again with the next answer.
+                // Retried after the next successful read.
             }
         }
     }
 
-    /** Clients do not read through one: it has no say yet. */
+    /** Whether the member is a learner, which clients do not read from. */
     boolean isLearner() throws InterruptedException {
         try {
-            return line().status().learner();
+            return client().status().learner();
         } catch (Failure e) {
             return false;
         }
     }
 
     void write(String key, String value, Duration deadline) throws Failure, InterruptedException {
-        long _ = line().put(key, value, deadline);
+        long _ = client().put(key, value, deadline);
     }
 
-    private EtcdClient line() throws Failure {
+    private EtcdClient client() throws Failure {
         return rpc().orElseThrow(() ->
                 Failure.of(Failure.Kind.UNREACHABLE, "no connection to " + host.name()));
     }
 
-    private void hangUp(EtcdClient used) {
+    private void disconnect(EtcdClient used) {
         Optional<EtcdClient> now = rpc();
         if (now.filter(r -> r == used).isPresent() && open.compareAndSet(now, Optional.empty())) {
             used.close();
@@ -159,7 +160,7 @@ final class ProbeConnection {
     }
 
     void close() {
-        ended = true;
+        closed = true;
         Objects.requireNonNull(open.getAndSet(Optional.empty())).ifPresent(EtcdClient::close);
     }
 }

@@ -1,9 +1,8 @@
 /**
- * The availability of a cluster to its clients while it is worked on, measured by a prober, phase
- * by phase.
+ * Measures a cluster's availability to clients during a run, phase by phase.
  *
- * <p>Nothing that goes wrong here may end or change a run. Must not know what the run is doing but
- * by the phases that it is told.
+ * <p>A failure in this package must never stop or affect the run. It learns about the run only
+ * through phase notifications.
  */
 @NullMarked
 package dev.rappel.modules.etcd.availability;

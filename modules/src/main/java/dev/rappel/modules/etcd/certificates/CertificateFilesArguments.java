@@ -9,19 +9,16 @@ import java.nio.file.Path;
 
 /** Arguments of {@code etcd.certificate_files}. */
 public record CertificateFilesArguments(
-        @Doc("The new files, as `etcd.renewal_preflight` has them.")
+        @Doc("The directory with the new files, laid out as for `etcd.renewal_preflight`.")
                 @ExampleValue("certificates/prod")
                 Path folder,
         @Doc(
-                        "`trust`: the new authority is trusted beside the old one; `certificates`: the"
-                                + " new certificates and keys; `drop`: only the new authority is"
-                                + " trusted; `replace`: an expired CA and the certificates together; `none`: nothing.")
+                        "`trust`: trust the new CA in addition to the old one; `certificates`: install the new certificates and keys; `drop`: trust only the new CA; `replace`: replace an expired CA and the certificates together; `none`: do nothing.")
                 @DefaultValue("certificates")
                 @ExampleValue("\"{{renewal.step}}\"")
                 String step,
         @Doc(
-                        "Whether the member must serve with its new certificates at once, and reach the"
-                                + " others; it cannot as long as theirs have run out.")
+                        "Whether to verify that the member serves with its new certificates and reaches its peers, which it cannot while their certificates are expired.")
                 @DefaultValue("true")
                 @ExampleValue("false")
                 boolean verify,
@@ -29,7 +26,7 @@ public record CertificateFilesArguments(
     public CertificateFilesArguments {
         if (!step.matches("replace|trust|certificates|drop|none")) {
             throw new IllegalArgumentException(
-                    "`step` is replace, trust, certificates, drop or none");
+                    "`step` must be replace, trust, certificates, drop or none");
         }
     }
 }

@@ -29,10 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Installs the certificates, keys and authorities of a folder on a member. */
+/** Installs certificates, keys and CAs from a local directory on a member. */
 public final class CertificateFilesModule
         implements Module<CertificateFilesArguments, CertificateFilesModule.State> {
-    /** The files that are not there yet. */
+    /** The files that still need to be replaced. */
     record State(List<RenewedFile> changes) {
         State {
             changes = List.copyOf(changes);
@@ -44,13 +44,14 @@ public final class CertificateFilesModule
                     "etcd.certificate_files",
                     CertificateFilesArguments.class,
                     """
-                    The member's certificates, keys or authorities are those of a folder, wherever its options \
-                    have them. All files are exchanged within a moment, with the owner and mode of the old \
-                    ones, which stay beside them as `.NAME.rappel-before`. etcd reads certificates and keys \
-                    again for each connection; authorities are in force after `etcd.start`.\
+                    Installs certificates, keys or CAs from a local directory at the paths in \
+                    the member's configuration. All files are swapped together and keep the \
+                    owner and mode of the old ones, which are backed up next to them as \
+                    `.NAME.rappel-before`. etcd reloads certificates and keys for each \
+                    connection; CAs take effect after `etcd.start`.\
                     """,
                     """
-                    - name: Put the new certificates there
+                    - name: Install the new certificates
                       etcd.certificate_files:
                         folder: certificates/prod
                       become: true
@@ -104,7 +105,11 @@ public final class CertificateFilesModule
                             steps.toArray(Step[]::new)));
         }
         if (verifies(call.args())) {
-            acts.add(Act.quiet(Act.Kind.CHECK, "connections", "the member serves with them"));
+            acts.add(
+                    Act.quiet(
+                            Act.Kind.CHECK,
+                            "connections",
+                            "verify that the member serves with the new certificates"));
         }
         return new Change.Some<>(acts, new State(List.of()), Set.of());
     }
@@ -113,10 +118,10 @@ public final class CertificateFilesModule
         return args.verify() && RenewalStep.of(args.step()) == RenewalStep.CERTIFICATES;
     }
 
-    private static Step step(String script, Stream<String> words) {
+    private static Step step(String script, Stream<String> args) {
         return ScriptFactory.step(
                 ScriptFactory.text(CertificateFilesModule.class, script),
-                words.toArray(String[]::new));
+                args.toArray(String[]::new));
     }
 
     @Override
@@ -140,7 +145,7 @@ public final class CertificateFilesModule
         return ModuleCall.nothing();
     }
 
-    /** Connections that stand keep the old certificates, so this opens new ones. */
+    /** Verifies over new connections, because existing ones keep using the old certificates. */
     private void verify(HostAccess host, ModuleCall<CertificateFilesArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections =

@@ -27,6 +27,8 @@ import java.util.Set;
 public final class ExpiredCaRestartModule
         implements Module<ExpiredCaRestartArguments, ExpiredCaRestartModule.State> {
     /**
+     * The member and the state of its CAs.
+     *
      * @param expired whether the member has loaded an expired CA
      * @param unreplaced the CA files that hold no valid CA
      */
@@ -37,9 +39,10 @@ public final class ExpiredCaRestartModule
                     "etcd.expired_ca_restart",
                     ExpiredCaRestartArguments.class,
                     """
-                    A member that still runs with an expired CA, which `etcd.certificate_files` has replaced, is \
-                    restarted; a stopped one is started. Run it on all members at once: the cluster is unavailable \
-                    until a majority is back. A running member whose CA is valid is left alone.\
+                    Restarts a member that still runs with an expired CA after \
+                    `etcd.certificate_files` has replaced it, and starts a stopped member. Run \
+                    it on all members at once: the cluster is unavailable until a majority is \
+                    back. A running member whose CA is valid is left alone.\
                     """,
                     """
                     - name: Restart all members with the new CA

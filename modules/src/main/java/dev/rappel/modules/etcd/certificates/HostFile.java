@@ -7,15 +7,15 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A file that a member's option names.
+ * A TLS file on a member's host.
  *
- * @param path where it really lies
+ * @param path the path, with symbolic links resolved
  * @param mode permission bits in octal
  * @param owner {@code uid:gid}
- * @param text what is in it; empty for keys, which are not needed here
+ * @param text the content; empty for private keys, which are not read
  */
 record HostFile(String path, String sha256, String mode, String owner, String text) {
-    /** Reads a line of {@code files.sh}. */
+    /** Parses a line of the output of {@code files.sh}. */
     static HostFile parse(String line) {
         String[] part = line.split(" ", 5);
         byte[] text = part[3].equals("-") ? new byte[0] : Base64.getDecoder().decode(part[3]);

@@ -10,23 +10,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The folder of this machine in which an operator has put certificates, keys and authorities for
- * members.
+ * The local directory in which the operator provides certificates, keys and CAs for members.
  *
- * @param folder empty where none was named
+ * @param folder empty if none was given
  */
 public record LocalCertificateFolder(Optional<Path> folder) {
     /**
-     * Finds a host's file by the path that it has there: in the folder named for the host, or,
-     * where all hosts have the same one, right in this one. Where two have the same name, their
-     * whole paths tell them apart.
+     * Finds the local file for a path on a host: in the host's subdirectory, by full path or by
+     * file name, or else at the top level, for files that all hosts share.
      */
     public Optional<Path> find(String host, String path) {
         return findOwn(host, path)
                 .or(() -> folder.map(all -> all.resolve(name(path))).filter(Files::isRegularFile));
     }
 
-    /** The same only in the folder named for the host. */
+    /** Like {@link #find}, but searches only the host's subdirectory. */
     public Optional<Path> findOwn(String host, String path) {
         return folder.map(all -> all.resolve(host)).stream()
                 .flatMap(own ->
@@ -36,14 +34,14 @@ public record LocalCertificateFolder(Optional<Path> folder) {
                 .findFirst();
     }
 
-    /** The place where a host's file is to be put. */
+    /** Returns the local path at which the operator should put a host's file. */
     public String place(String host, String path) {
         return folder.map(f -> f.resolve(host).toString()).orElse("FOLDER/" + host)
                 + "/"
                 + name(path);
     }
 
-    /** A file that was found, as it is sent to a host. */
+    /** Wraps a local file for upload to a host. */
     public static FileContent content(Path found) throws Failure {
         try {
             Path file = found.toAbsolutePath();

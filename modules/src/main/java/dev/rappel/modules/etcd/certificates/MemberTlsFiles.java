@@ -20,23 +20,23 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The certificates, keys and authorities that a member is told.
+ * The certificate, key and CA files in a member's configuration.
  *
- * @param files by the options that name them, as far as they are there
- * @param replacedCas by option, the CAs that the process loaded, where Rappel has replaced the file
- *     since
+ * @param files the files that exist, by option name
+ * @param replacedCas the CAs that the process loaded, by option name, for files that Rappel has
+ *     replaced since
  */
 record MemberTlsFiles(
         String host,
         DiscoveredMember member,
         SequencedMap<String, HostFile> files,
         Map<String, List<X509Certificate>> replacedCas) {
-    /** The options with an authority's certificates, which etcd reads only when it starts. */
+    /** The options that name CA files, which etcd reads only at startup. */
     static final List<String> AUTHORITIES = List.of("trusted-ca-file", "peer-trusted-ca-file");
 
     /**
-     * The beginnings of the options {@code cert-file} and {@code key-file}: for clients, for other
-     * members, and for the member as a client of either.
+     * The prefixes of the {@code cert-file} and {@code key-file} options: for serving clients, for
+     * serving peers, and for connecting to either.
      */
     static final List<String> PAIRS = List.of("", "peer-", "client-", "peer-client-");
 
@@ -53,21 +53,21 @@ record MemberTlsFiles(
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
         Map<String, String> paths = new LinkedHashMap<>();
-        for (String whom : PAIRS) {
-            path(member, whom + "cert-file").ifPresent(p -> paths.put(whom + "cert-file", p));
+        for (String prefix : PAIRS) {
+            path(member, prefix + "cert-file").ifPresent(p -> paths.put(prefix + "cert-file", p));
         }
         AUTHORITIES.forEach(name -> path(member, name).ifPresent(p -> paths.put(name, p)));
-        List<String> words = new ArrayList<>(paths.values());
-        words.add("--");
-        for (String whom : PAIRS) {
-            path(member, whom + "key-file").ifPresent(p -> paths.put(whom + "key-file", p));
+        List<String> args = new ArrayList<>(paths.values());
+        args.add("--");
+        for (String prefix : PAIRS) {
+            path(member, prefix + "key-file").ifPresent(p -> paths.put(prefix + "key-file", p));
         }
-        words.addAll(List.copyOf(paths.values()).subList(words.size() - 1, paths.size()));
+        args.addAll(List.copyOf(paths.values()).subList(args.size() - 1, paths.size()));
         ScriptResult reply =
                 host.run(
                         ScriptFactory.reading(
                                 ScriptFactory.text(MemberTlsFiles.class, "files.sh"),
-                                words.toArray(String[]::new)));
+                                args.toArray(String[]::new)));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "the member's certificates cannot be read")
                     .why(String.join(" ", reply.lastLines()))
@@ -113,9 +113,8 @@ record MemberTlsFiles(
     }
 
     /**
-     * The options whose CA, as the member has loaded it, has expired, so that it accepts no new
-     * connection from peers or clients. An expired CA that is merely left over in a bundle does not
-     * count.
+     * Returns the options whose loaded CA has expired, so that the member accepts no new
+     * connections. An expired CA that is merely left over in a bundle does not count.
      */
     List<String> expiredCaOptions() throws Failure {
         List<String> expired = new ArrayList<>();
@@ -127,7 +126,8 @@ record MemberTlsFiles(
             List<X509Certificate> loaded =
                     replacedCas.getOrDefault(option, file.get().certificates());
             List<X509Certificate> valid = loaded.stream().filter(ca -> !isExpired(ca)).toList();
-            // Which CA signs the certificates of clients is not known here.
+            // Only the peer CA can be matched to a certificate; the issuer of client certificates
+            // is unknown.
             if (valid.isEmpty()
                     || (option.startsWith("peer-")
                             && valid.size() < loaded.size()
@@ -155,7 +155,9 @@ record MemberTlsFiles(
         return certificate.getNotAfter().toInstant().isBefore(Instant.now());
     }
 
-    /** A relative path means something only to the process. */
+    /**
+     * Resolves an option's path. A relative path requires the running process's working directory.
+     */
     private static Optional<String> path(DiscoveredMember member, String name) {
         return member.option(name)
                 .flatMap(path ->
@@ -173,7 +175,7 @@ record MemberTlsFiles(
         return Optional.ofNullable(files.get(option));
     }
 
-    /** Whether an authority's file was written after etcd was started, and is not in force yet. */
+    /** Whether a CA file was modified after etcd started, so that the change needs a restart. */
     boolean waitsForRestart() {
         return member.process()
                 .filter(process ->

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds what is wrong with new certificates before any of them is used. */
+/** Validates new certificates before any of them is installed. */
 final class NewCertificateCheck {
     private static final String PEER = "peer-";
 
-    /** The purpose of who answers, and that of who asks (RFC 5280, 4.2.1.12). */
+    /** The OID of the serverAuth extended key usage; clientAuth follows (RFC 5280, 4.2.1.12). */
     private static final String SERVER = "1.3.6.1.5.5.7.3.1";
 
     private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
@@ -39,17 +39,17 @@ final class NewCertificateCheck {
         for (RenewedMember member : members) {
             check.member(member);
             if (step == RenewalStep.DROP || step == RenewalStep.REPLACE) {
-                check.stays(member);
+                check.checkTrustedAfterDrop(member);
             }
             if (step == RenewalStep.REPLACE) {
-                check.replaceable(member);
+                check.checkReplaceable(member);
             }
         }
         return List.copyOf(check.found);
     }
 
-    /** One that has got no new certificate may still need the old authority. */
-    private void stays(RenewedMember member) throws Failure {
+    /** Checks that the member's peer certificate is still trusted without the old CA. */
+    private void checkTrustedAfterDrop(RenewedMember member) throws Failure {
         List<X509Certificate> chain = member.certificates("peer-cert-file");
         for (RenewedMember other : members) {
             List<X509Certificate> authorities = other.certificates("peer-trusted-ca-file");
@@ -58,21 +58,21 @@ final class NewCertificateCheck {
                     && !CertificateChainCheck.of(chain, authorities)) {
                 add(
                         member,
-                        "its certificate for other members is still signed by the old authority",
-                        "put a new one into the folder, and run the playbook once to install it");
+                        "its peer certificate is still signed by the old CA",
+                        "put a new one in the directory, and run the playbook once to install it");
                 return;
             }
         }
     }
 
     /** Members that restart with the new CA must be able to form a quorum among themselves. */
-    private void replaceable(RenewedMember member) throws Failure {
+    private void checkReplaceable(RenewedMember member) throws Failure {
         for (String option : member.now().expiredCaOptions()) {
             if (member.certificates(option).stream().allMatch(MemberTlsFiles::isExpired)) {
                 add(
                         member,
                         "the CA in its " + option + " has expired",
-                        "put a valid one into the folder, named as "
+                        "put a valid one in the directory, with the same name as "
                                 + member.now().file(option).orElseThrow().path());
             }
         }
@@ -92,10 +92,7 @@ final class NewCertificateCheck {
 
     private void member(RenewedMember member) throws Failure {
         if (member.now().files().isEmpty()) {
-            add(
-                    member,
-                    "its etcd has no certificates",
-                    "give it a configuration with certificates first");
+            add(member, "etcd is not configured with certificates", "configure TLS for it first");
         } else if (member.given().isEmpty()) {
             String names =
                     member.now().files().values().stream()
@@ -105,75 +102,79 @@ final class NewCertificateCheck {
                             .collect(Collectors.joining(", "));
             add(
                     member,
-                    "there are no new files for it",
-                    "put them into a folder named for the host, each named as on the host: "
+                    "no new files were found",
+                    "put them in a subdirectory named after the host, with the same names as on the host: "
                             + names);
         }
-        for (String whom : MemberTlsFiles.PAIRS) {
-            Optional<PemReader> cert = member.given(whom + "cert-file");
-            Optional<PemReader> key = member.given(whom + "key-file");
+        for (String prefix : MemberTlsFiles.PAIRS) {
+            Optional<PemReader> cert = member.given(prefix + "cert-file");
+            Optional<PemReader> key = member.given(prefix + "key-file");
             if (cert.isPresent() || key.isPresent()) {
-                pair(member, whom, cert.or(() -> key).orElseThrow().name(), key);
+                checkPair(member, prefix, cert.or(() -> key).orElseThrow().name(), key);
             }
         }
     }
 
     /**
-     * @param whom the beginning of the options that name the two
+     * Validates one certificate and key pair.
+     *
+     * @param prefix the prefix of their option names
      * @param name the new file, for messages
      */
-    private void pair(RenewedMember member, String whom, String name, Optional<PemReader> key)
+    private void checkPair(
+            RenewedMember member, String prefix, String name, Optional<PemReader> key)
             throws Failure {
-        List<X509Certificate> chain = member.certificates(whom + "cert-file");
+        List<X509Certificate> chain = member.certificates(prefix + "cert-file");
         if (chain.isEmpty()) {
-            return; // a key alone, which nothing uses
+            return; // a key without a certificate is unused
         }
-        X509Certificate shown = chain.getFirst();
-        if (!fits(member, whom, key, shown)) {
+        X509Certificate leaf = chain.getFirst();
+        if (!keyMatches(member, prefix, key, leaf)) {
             add(
                     member,
                     name
                             + " and "
-                            + key.map(PemReader::name).orElse("the host's present key")
-                            + " do not belong together",
-                    "put a certificate and its own key there");
+                            + key.map(PemReader::name).orElse("the host's current key")
+                            + " do not match",
+                    "provide a certificate together with its key");
         }
-        dates(member, name, shown);
-        if (whom.isEmpty() || whom.equals(PEER)) {
-            purpose(member, name, chain, whom, SERVER, "servers");
-            names(member, name, shown, whom);
+        checkValidity(member, name, leaf);
+        if (prefix.isEmpty() || prefix.equals(PEER)) {
+            checkKeyUsage(member, name, chain, prefix, SERVER, "servers");
+            checkNames(member, name, leaf, prefix);
         }
-        if (whom.endsWith("client-")
-                || (whom.equals(PEER) && member.now().file("peer-client-cert-file").isEmpty())) {
-            purpose(member, name, chain, whom, CLIENT, "clients");
+        if (prefix.endsWith("client-")
+                || (prefix.equals(PEER) && member.now().file("peer-client-cert-file").isEmpty())) {
+            checkKeyUsage(member, name, chain, prefix, CLIENT, "clients");
         }
-        if (whom.startsWith(PEER)) {
-            trusted(member, name, chain);
-            allowed(member, name, shown);
+        if (prefix.startsWith(PEER)) {
+            checkTrusted(member, name, chain);
+            checkAllowedNames(member, name, leaf);
         }
     }
 
     /**
-     * Whether key and certificate belong together. Without a new key the present one stays, which
-     * belongs to the present certificate.
+     * Whether the key matches the certificate. Without a new key, the new certificate must have the
+     * same public key as the current one.
      */
-    private static boolean fits(
-            RenewedMember member, String whom, Optional<PemReader> key, X509Certificate shown)
+    private static boolean keyMatches(
+            RenewedMember member, String prefix, Optional<PemReader> key, X509Certificate leaf)
             throws Failure {
         return key.isPresent()
-                ? KeyPairCheck.of(key.get().privateKey(), shown.getPublicKey())
-                : present(member, whom).getPublicKey().equals(shown.getPublicKey());
+                ? KeyPairCheck.of(key.get().privateKey(), leaf.getPublicKey())
+                : currentCertificate(member, prefix).getPublicKey().equals(leaf.getPublicKey());
     }
 
-    private static X509Certificate present(RenewedMember member, String whom) throws Failure {
-        return member.now().file(whom + "cert-file").orElseThrow().certificates().getFirst();
+    private static X509Certificate currentCertificate(RenewedMember member, String prefix)
+            throws Failure {
+        return member.now().file(prefix + "cert-file").orElseThrow().certificates().getFirst();
     }
 
-    private void dates(RenewedMember member, String name, X509Certificate shown) {
-        Instant end = shown.getNotAfter().toInstant();
-        Instant begin = shown.getNotBefore().toInstant();
+    private void checkValidity(RenewedMember member, String name, X509Certificate leaf) {
+        Instant end = leaf.getNotAfter().toInstant();
+        Instant begin = leaf.getNotBefore().toInstant();
         if (end.isBefore(now)) {
-            add(member, name + " expired on " + end, "make a new one");
+            add(member, name + " expired on " + end, "issue a new one");
         } else if (begin.isAfter(now)) {
             add(
                     member,
@@ -182,7 +183,7 @@ final class NewCertificateCheck {
         }
     }
 
-    private void purpose(
+    private void checkKeyUsage(
             RenewedMember member,
             String name,
             List<X509Certificate> chain,
@@ -196,7 +197,7 @@ final class NewCertificateCheck {
             add(
                     member,
                     name + " is not valid for " + role,
-                    "make one that is valid for TLS servers and clients: members are both");
+                    "issue one that is valid for both TLS servers and clients: members act as both");
         } else if (CertificateChainCheck.of(chain, authorities)
                 && !CertificateChainCheck.of(chain, authorities, usage)) {
             add(
@@ -209,26 +210,29 @@ final class NewCertificateCheck {
         }
     }
 
-    /** Only names that the present certificate has: clients may go by others than it advertises. */
-    private void names(RenewedMember member, String name, X509Certificate shown, String whom)
+    /**
+     * Checks the advertised names, but only those that the current certificate covers, because
+     * clients may use other names.
+     */
+    private void checkNames(RenewedMember member, String name, X509Certificate leaf, String prefix)
             throws Failure {
-        String option = whom.isEmpty() ? "advertise-client-urls" : "initial-advertise-peer-urls";
-        CertificateNames before = CertificateNames.of(present(member, whom));
+        String option = prefix.isEmpty() ? "advertise-client-urls" : "initial-advertise-peer-urls";
+        CertificateNames before = CertificateNames.of(currentCertificate(member, prefix));
         for (String url : member.now().option(option).orElse("").split(",", -1)) {
             if (!url.startsWith("https")) {
                 continue;
             }
             String host = Endpoint.Url.parse(url.strip()).host();
-            if (before.has(host) && !CertificateNames.of(shown).has(host)) {
+            if (before.has(host) && !CertificateNames.of(leaf).has(host)) {
                 add(
                         member,
-                        name + " is not for " + host + ", the address of the member",
-                        "make one with that subjectAltName");
+                        name + " is not valid for " + host + ", the member's address",
+                        "issue one with that subjectAltName");
             }
         }
     }
 
-    private void trusted(RenewedMember member, String name, List<X509Certificate> chain)
+    private void checkTrusted(RenewedMember member, String name, List<X509Certificate> chain)
             throws Failure {
         for (RenewedMember other : members) {
             List<X509Certificate> authorities = other.authorities("peer-trusted-ca-file");
@@ -236,12 +240,11 @@ final class NewCertificateCheck {
                 add(
                         member,
                         name
-                                + " is signed by an authority that "
+                                + " is signed by a CA that "
                                 + other.now().host()
                                 + " does not trust: "
                                 + chain.getFirst().getIssuerX500Principal().getName(),
-                        "if the authority is new, put its certificate there too, named as"
-                                + " "
+                        "if the CA is new, add its certificate to the directory, with the same name as "
                                 + other.now()
                                         .file("peer-trusted-ca-file")
                                         .map(HostFile::path)
@@ -251,24 +254,27 @@ final class NewCertificateCheck {
         }
     }
 
-    /** A member may let in only certain names (client/pkg/transport/listener.go, AllowedCNs). */
-    private void allowed(RenewedMember member, String name, X509Certificate shown) {
+    /**
+     * Checks the names that each peer allows, if it restricts them
+     * (client/pkg/transport/listener.go, AllowedCNs).
+     */
+    private void checkAllowedNames(RenewedMember member, String name, X509Certificate leaf) {
         for (RenewedMember other : members) {
             List<String> common = listed(other, "peer-cert-allowed-cn");
             List<String> hosts = listed(other, "peer-cert-allowed-hostname");
-            String subject = shown.getSubjectX500Principal().getName().replace("\\", "");
+            String subject = leaf.getSubjectX500Principal().getName().replace("\\", "");
             if ((!common.isEmpty() && common.stream().noneMatch(n -> subject.contains("CN=" + n)))
                     || (!hosts.isEmpty()
-                            && hosts.stream().noneMatch(CertificateNames.of(shown)::has))) {
+                            && hosts.stream().noneMatch(CertificateNames.of(leaf)::has))) {
                 add(
                         member,
-                        "%s is for %s, and %s lets in only %s"
+                        "%s is issued to %s, but %s accepts only %s"
                                 .formatted(
                                         name,
-                                        shown.getSubjectX500Principal().getName(),
+                                        leaf.getSubjectX500Principal().getName(),
                                         other.now().host(),
                                         String.join(", ", common.isEmpty() ? hosts : common)),
-                        "make one with that name");
+                        "issue one with that name");
                 return;
             }
         }

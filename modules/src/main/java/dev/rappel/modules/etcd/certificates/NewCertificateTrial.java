@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Presents a member's new peer certificate to its running peers, from its own host, before it is
- * installed. Only they know which source address they see, and what their CRL revokes.
+ * Tests a member's new peer certificate against its running peers, from its own host, before it is
+ * installed. Only the peers know which source address they see and what their CRL revokes.
  */
 final class NewCertificateTrial {
     private static final long MAX_KEY_BYTES = 1 << 20;
 
     private NewCertificateTrial() {}
 
-    /** The first refusal that the present certificate does not get as well. */
+    /** Returns the first rejection that the current certificate does not also get. */
     static Optional<ClusterProblem> problem(
             HostAccess host, RenewedMember member, List<RenewedMember> all)
             throws Failure, InterruptedException {
@@ -70,7 +70,10 @@ final class NewCertificateTrial {
         return Optional.empty();
     }
 
-    /** From the options, because the member list cannot be read once certificates have expired. */
+    /**
+     * Reads the peer URLs from the options, because the member list is unavailable once
+     * certificates have expired.
+     */
     private static ListedMember advertised(MemberTlsFiles member) {
         List<String> urls =
                 Stream.of(member.option("initial-advertise-peer-urls").orElse("").split(",", -1))

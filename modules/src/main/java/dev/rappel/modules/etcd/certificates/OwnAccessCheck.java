@@ -7,7 +7,7 @@ import dev.rappel.modules.tls.CertificateChainCheck;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds out whether we can speak to a member after a step, with the certificates given here. */
+/** Checks that Rappel's own client certificate and CA will still work after a renewal step. */
 final class OwnAccessCheck {
     private OwnAccessCheck() {}
 
@@ -24,10 +24,10 @@ final class OwnAccessCheck {
                 return Optional.of(
                         new ClusterProblem(
                                 host,
-                                "its new certificate is signed by an authority that is not in "
+                                "its new certificate is signed by a CA that is not in "
                                         + trusted
                                         + " (etcd_client_cacert)",
-                                "add the new authority to that file"));
+                                "add the new CA to that file"));
             }
         }
         if ((step == RenewalStep.DROP || step == RenewalStep.REPLACE)
@@ -44,8 +44,8 @@ final class OwnAccessCheck {
                                 host,
                                 "it would no longer accept "
                                         + own
-                                        + " (etcd_client_cert), which is of the old authority",
-                                "name a certificate of the new one"));
+                                        + " (etcd_client_cert), which is signed by the old CA",
+                                "use a certificate signed by the new CA"));
             }
         }
         return Optional.empty();

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way of a whole cluster to new certificates.
+ * The next step of a cluster's certificate renewal.
  *
- * @param step the next one
- * @param later whether the old authority can go once that is done
- * @param working whether all members run, with certificates that are good: others let nobody in
+ * @param step the next step
+ * @param later whether the old CA remains to be dropped after that step
+ * @param working whether all members are running with unexpired certificates
  */
 record RenewalPlan(
         RenewalStep step, boolean later, boolean working, List<ClusterProblem> problems) {
@@ -20,8 +20,10 @@ record RenewalPlan(
     }
 
     /**
-     * @param drop whether the old authority may go when nobody needs it any more
-     * @param resumed the step of the run that is resumed, which goes no further than that
+     * Determines the next step.
+     *
+     * @param drop whether the old CA may be dropped once it is no longer needed
+     * @param resumed the step of the run being resumed, which limits how far this run goes
      */
     static RenewalPlan of(
             List<RenewedMember> members, boolean drop, Optional<RenewalStep> resumed, Instant now)
@@ -63,7 +65,7 @@ record RenewalPlan(
         return certificates ? RenewalStep.CERTIFICATES : RenewalStep.NONE;
     }
 
-    /** The same with these problems. */
+    /** Returns a copy with the given problems. */
     RenewalPlan with(List<ClusterProblem> all) {
         return new RenewalPlan(step, later, working, all);
     }
@@ -94,30 +96,27 @@ record RenewalPlan(
         return true;
     }
 
-    /** The present step in words, for a plan. */
+    /** Describes the step for a plan. */
     String told() {
         return switch (step) {
             case REPLACE ->
                     "the CA has expired, so a restarted member could not rejoin the others: all members get the new CA and certificates, and restart at the same time; the cluster is unavailable meanwhile";
             case TRUST ->
-                    "first all members trust the new authority beside the old one, and are restarted"
-                            + " for that; the new certificates follow in another run";
+                    "all members are restarted to trust the new CA in addition to the old one; the new certificates follow in another run";
             case CERTIFICATES -> "the members get new certificates, without a restart";
-            case DROP -> "the old authority goes, and the members are restarted for that";
+            case DROP -> "the old CA is removed, which restarts the members";
             case NONE -> "";
         };
     }
 
-    /** The next step in words; empty where there is none. */
+    /** Describes what the operator should do after this step; empty if nothing. */
     String next() {
         return switch (step) {
             case TRUST ->
-                    "let clients trust the new authority too, then run this playbook again: it brings"
-                            + " the new certificates";
+                    "make clients trust the new CA too, then run this playbook again to install the new certificates";
             case CERTIFICATES, NONE ->
                     later
-                            ? "the old authority is still trusted: once no client needs it, run this"
-                                    + " playbook with -e etcd_drop_old_authority=true"
+                            ? "the old CA is still trusted: once no client needs it, run this playbook with -e etcd_drop_old_authority=true"
                             : "";
             case REPLACE -> "give clients the new CA, and certificates that it has signed";
             case DROP -> "";

@@ -10,11 +10,10 @@ import java.nio.file.Path;
 /** Arguments of {@code etcd.renewal_preflight}. */
 public record RenewalPreflightArguments(
         @Doc(
-                        "The new files, on the machine that runs rappel: in a folder for each host, named"
-                                + " as on the host; what is the same for all may lie right in it.")
+                        "The directory with the new files, on the machine that runs rappel. It has a subdirectory per host, with files named as on the host; files shared by all hosts may be at the top level.")
                 @ExampleValue("certificates/prod")
                 Path folder,
-        @Doc("`true`: an old authority goes once all members have certificates of the new one.")
+        @Doc("Whether to remove the old CA once all members have certificates from the new one.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean dropOldAuthority,

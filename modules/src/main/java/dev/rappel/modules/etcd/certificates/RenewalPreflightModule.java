@@ -34,11 +34,12 @@ public final class RenewalPreflightModule
                             "etcd.renewal_preflight",
                             RenewalPreflightArguments.class,
                             """
-                            New certificates are good for the members of the play: each key belongs to its \
-                            certificate, which is for the member's addresses, for servers and clients, good now, and \
-                            of an authority that the other members trust, or will. Says what `etcd.certificate_files` \
-                            does next: where the authority is a new one, all members trust it before any shows a \
-                            certificate of it.\
+                            Validates new certificates for the members of the play. Each must \
+                            match its key, cover the member's addresses, allow server and client \
+                            use, be currently valid, and be signed by a CA that the other \
+                            members trust or will trust. Returns the next step for \
+                            `etcd.certificate_files`: all members must trust a new CA before any \
+                            presents a certificate signed by it.\
                             """,
                             """
                             - name: Check the new certificates
@@ -52,9 +53,7 @@ public final class RenewalPreflightModule
                             new DeclaredOutput(
                                     "step",
                                     ValueType.Simple.TEXT,
-                                    "`trust`: all members trust the new authority too;"
-                                            + " `certificates`: they get new ones; `drop`: the old"
-                                            + " authority goes; `replace`: the CA has expired, and everything is replaced at once; `none`: nothing is left to do."),
+                                    "`trust`: members start trusting the new CA too; `certificates`: they get new certificates; `drop`: the old CA is removed; `replace`: the CA has expired, and everything is replaced at once; `none`: nothing is left to do."),
                             new DeclaredOutput(
                                     "restarts",
                                     ValueType.Simple.BOOL,
@@ -62,12 +61,11 @@ public final class RenewalPreflightModule
                             new DeclaredOutput(
                                     "working",
                                     ValueType.Simple.BOOL,
-                                    "Whether all members run, and none of their certificates has run"
-                                            + " out."),
+                                    "Whether all members are running with unexpired certificates."),
                             new DeclaredOutput(
                                     "next",
                                     ValueType.Simple.TEXT,
-                                    "What comes after that step; empty where nothing does."));
+                                    "What to do after that step; empty if nothing."));
 
     private final MemberDiscovery discovery;
 
@@ -82,7 +80,7 @@ public final class RenewalPreflightModule
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<RenewalPreflightArguments> call) {
-        return new ObservationMethod.Direct<>(host -> new State(look(host, call)));
+        return new ObservationMethod.Direct<>(host -> new State(planRenewal(host, call)));
     }
 
     @Override
@@ -90,14 +88,17 @@ public final class RenewalPreflightModule
         return true;
     }
 
-    private RenewalPlan look(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
+    private RenewalPlan planRenewal(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections =
                 MemberAccessByHost.of(call, RenewalPreflightArguments::access);
-        Path folder = call.args().folder();
-        if (!Files.isDirectory(folder)) {
-            throw Failure.of(Failure.Kind.INVALID, "there is no folder " + folder.toAbsolutePath())
-                    .help("name the one with the new certificates: -e etcd_certificates=…");
+        Path directory = call.args().folder();
+        if (!Files.isDirectory(directory)) {
+            throw Failure.of(
+                            Failure.Kind.INVALID,
+                            "no such directory: " + directory.toAbsolutePath())
+                    .help(
+                            "specify the directory with the new certificates: -e etcd_certificates=…");
         }
         List<RenewedMember> members =
                 Parallel.all(
@@ -105,7 +106,7 @@ public final class RenewalPreflightModule
                         h ->
                                 RenewedMember.of(
                                         MemberTlsFiles.on(h, discovery, connections.of(h).unit()),
-                                        folder));
+                                        directory));
         RenewalPlan renewal =
                 RenewalPlan.of(
                         members,

@@ -3,8 +3,8 @@ package dev.rappel.modules.etcd.certificates;
 import java.util.Locale;
 
 /**
- * A step on the way to new certificates. Where their authority is a new one, everybody must trust
- * it before anybody shows a certificate of it, and nobody must need the old one when that goes.
+ * A step of a certificate renewal. All members must trust a new CA before any presents a
+ * certificate signed by it, and the old CA is removed only when nothing depends on it.
  */
 enum RenewalStep {
     /**
@@ -13,11 +13,11 @@ enum RenewalStep {
      */
     REPLACE,
 
-    /** All members trust the new authority beside the old one. */
+    /** All members trust the new CA in addition to the old one. */
     TRUST,
-    /** The members show new certificates. */
+    /** The members switch to the new certificates. */
     CERTIFICATES,
-    /** The old authority is trusted no more. */
+    /** The members stop trusting the old CA. */
     DROP,
     /** Nothing is left to do. */
     NONE;

@@ -3,12 +3,12 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.FileContent;
 
 /**
- * A file of a member that gets another content.
+ * A member's TLS file and its new content.
  *
- * @param words what that is, for people
+ * @param words the description for the plan
  */
 record RenewedFile(HostFile old, FileContent content, String words) {
-    /** The path on the host at which it waits until all files of the member are exchanged. */
+    /** Returns the path on the host where the new file is staged until all files are swapped. */
     String staged() {
         int slash = old.path().lastIndexOf('/');
         return old.path().substring(0, slash + 1)

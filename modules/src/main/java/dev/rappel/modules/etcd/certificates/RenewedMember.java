@@ -21,20 +21,20 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
- * A member and the new files for it.
+ * A member's current TLS files and their replacements.
  *
- * @param given the files of this machine, by the options that name theirs on the host
+ * @param given the new local files, by option name
  */
 record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) {
-    private static final int LINE = 64;
+    private static final int PEM_LINE_LENGTH = 64;
 
     /**
-     * Finds the new files by the names that the member's options have for the present ones, or that
-     * these really have.
+     * Finds the new files by the paths in the member's options, or by those paths with symbolic
+     * links resolved.
      */
-    static RenewedMember of(MemberTlsFiles now, Path folder) throws Failure {
+    static RenewedMember of(MemberTlsFiles now, Path directory) throws Failure {
         SequencedMap<String, PemReader> given = new LinkedHashMap<>();
-        LocalCertificateFolder all = new LocalCertificateFolder(Optional.of(folder));
+        LocalCertificateFolder all = new LocalCertificateFolder(Optional.of(directory));
         for (Map.Entry<String, HostFile> file : now.files().entrySet()) {
             Optional<Path> found =
                     Stream.concat(
@@ -49,7 +49,7 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
         return new RenewedMember(now, given);
     }
 
-    /** Reads a file of this machine. */
+    /** Reads a local PEM file. */
     static PemReader read(Path file) throws Failure {
         try {
             return new PemReader(file.toString(), Files.readAllBytes(file));
@@ -63,35 +63,37 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
         return Optional.ofNullable(given.get(option));
     }
 
-    /** The certificates that an option leads to after all steps; none where it is not set. */
+    /**
+     * Returns the certificates that an option will have after the renewal; empty if it is not set.
+     */
     List<X509Certificate> certificates(String option) throws Failure {
         Optional<PemReader> file = given(option);
-        return file.isPresent() ? file.get().certificates() : present(option);
+        return file.isPresent() ? file.get().certificates() : currentCertificates(option);
     }
 
-    /** The authorities that it trusts now, and will. */
+    /** Returns both the current and the new CAs of an option. */
     List<X509Certificate> authorities(String option) throws Failure {
-        List<X509Certificate> all = new ArrayList<>(present(option));
+        List<X509Certificate> all = new ArrayList<>(currentCertificates(option));
         all.addAll(certificates(option));
         return all;
     }
 
-    private List<X509Certificate> present(String option) throws Failure {
+    private List<X509Certificate> currentCertificates(String option) throws Failure {
         Optional<HostFile> old = now.file(option);
         return old.isPresent() ? old.get().certificates() : List.of();
     }
 
-    /** The files that a step changes, each once. */
+    /** Returns the distinct files that a step changes. */
     List<RenewedFile> changes(RenewalStep step) throws Failure {
         SequencedMap<String, RenewedFile> changes = new LinkedHashMap<>();
         for (String option : given.keySet()) {
-            boolean authority = MemberTlsFiles.AUTHORITIES.contains(option);
+            boolean isCa = MemberTlsFiles.AUTHORITIES.contains(option);
             Optional<RenewedFile> change =
                     switch (step) {
-                        case REPLACE -> authority ? trusted(option, true) : exchanged(option);
-                        case TRUST -> authority ? trusted(option, false) : Optional.empty();
-                        case CERTIFICATES -> authority ? Optional.empty() : exchanged(option);
-                        case DROP -> authority ? alone(option) : Optional.empty();
+                        case REPLACE -> isCa ? addNewCas(option, true) : replacement(option);
+                        case TRUST -> isCa ? addNewCas(option, false) : Optional.empty();
+                        case CERTIFICATES -> isCa ? Optional.empty() : replacement(option);
+                        case DROP -> isCa ? dropOldCas(option) : Optional.empty();
                         case NONE -> Optional.empty();
                     };
             change.ifPresent(c -> changes.putIfAbsent(c.old().path(), c));
@@ -100,9 +102,11 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
     }
 
     /**
-     * @param dropExpired whether expired CAs are removed from the file
+     * Returns the change that appends the new CAs to a CA file, if any are missing.
+     *
+     * @param dropExpired whether to remove expired CAs from the file
      */
-    private Optional<RenewedFile> trusted(String option, boolean dropExpired) throws Failure {
+    private Optional<RenewedFile> addNewCas(String option, boolean dropExpired) throws Failure {
         HostFile old = now.file(option).orElseThrow();
         List<X509Certificate> missing = new ArrayList<>(certificates(option));
         missing.removeAll(old.certificates());
@@ -133,21 +137,21 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
                                 + names(missing)));
     }
 
-    private Optional<RenewedFile> alone(String option) throws Failure {
-        List<X509Certificate> gone = new ArrayList<>(present(option));
-        gone.removeAll(certificates(option));
-        return gone.isEmpty()
+    private Optional<RenewedFile> dropOldCas(String option) throws Failure {
+        List<X509Certificate> removed = new ArrayList<>(currentCertificates(option));
+        removed.removeAll(certificates(option));
+        return removed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(sent(option, "no longer trusts " + names(gone)));
+                : Optional.of(upload(option, "no longer trusts " + names(removed)));
     }
 
-    private Optional<RenewedFile> exchanged(String option) throws Failure {
+    private Optional<RenewedFile> replacement(String option) throws Failure {
         RenewedFile file =
-                sent(
+                upload(
                         option,
                         option.endsWith("key-file")
                                 ? "its new key"
-                                : "a new certificate, good until "
+                                : "a new certificate, valid until "
                                         + certificates(option)
                                                 .getFirst()
                                                 .getNotAfter()
@@ -157,13 +161,13 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
                 : Optional.of(file);
     }
 
-    private RenewedFile sent(String option, String words) {
+    private RenewedFile upload(String option, String description) {
         PemReader file = given(option).orElseThrow();
         byte[] bytes = file.text().getBytes(StandardCharsets.ISO_8859_1);
         return new RenewedFile(
                 now.file(option).orElseThrow(),
                 new FileContent.Local(Path.of(file.name()), Sha256.of(bytes), bytes.length),
-                words);
+                description);
     }
 
     private static String names(List<X509Certificate> authorities) {
@@ -172,7 +176,7 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
                 authorities.stream()
                         .map(a ->
                                 a.getSubjectX500Principal().getName()
-                                        + ", good until "
+                                        + ", valid until "
                                         + a.getNotAfter().toInstant())
                         .toList());
     }
@@ -180,11 +184,11 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
     private static String pem(X509Certificate certificate) {
         try {
             return "-----BEGIN CERTIFICATE-----\n"
-                    + Base64.getMimeEncoder(LINE, new byte[] {'\n'})
+                    + Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'})
                             .encodeToString(certificate.getEncoded())
                     + "\n-----END CERTIFICATE-----\n";
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException(e); // it was read from this very form
+            throw new IllegalStateException(e); // cannot happen: it was parsed from this encoding
         }
     }
 }

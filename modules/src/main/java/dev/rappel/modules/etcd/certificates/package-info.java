@@ -1,7 +1,7 @@
 /**
- * New certificates, keys and authorities for members that run.
+ * Renews the certificates, keys and CAs of running members.
  *
- * <p>Signs nothing: the files come from a folder on the machine that runs rappel.
+ * <p>Nothing is signed here: the files come from a directory on the machine that runs rappel.
  */
 @NullMarked
 package dev.rappel.modules.etcd.certificates;

@@ -11,20 +11,19 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.downgrade}. */
 public record DowngradeArguments(
-        @Doc("The minor version to go down to; not needed to cancel.") @ExampleValue("\"3.6\"")
+        @Doc("The minor version to downgrade to. Not needed for cancelling.")
+                @ExampleValue("\"3.6\"")
                 Optional<VersionNumber> target,
         @Doc(
-                        "`enabled`: the cluster has agreed and every member has brought its storage"
-                                + " down. `finished`: all run the target and the cluster has ended"
-                                + " it. `cancelled`: there is none.")
+                        "`enabled`: the downgrade is enabled and every member has migrated its storage. `finished`: all members run the target version and the downgrade has ended. `cancelled`: no downgrade is enabled.")
                 @DefaultValue("enabled")
                 State state,
-        @Doc("How long to wait until it is so.") @DefaultValue("60s") @ExampleValue("2m")
+        @Doc("How long to wait for that state.") @DefaultValue("60s") @ExampleValue("2m")
                 Duration timeout,
         @FlattenedRecord MemberAccess access) {
     public DowngradeArguments {
         if (state != State.CANCELLED && target.isEmpty()) {
-            throw new IllegalArgumentException("`target` is missing, such as 3.6");
+            throw new IllegalArgumentException("`target` is required, such as 3.6");
         }
     }
 

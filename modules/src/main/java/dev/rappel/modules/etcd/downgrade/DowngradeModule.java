@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The cluster's own downgrade, enabled, finished or cancelled. What etcd answers to a request
- * proves nothing: the state of every member does, so that is what is looked at.
+ * Enables, finishes or cancels a cluster downgrade. Success is judged from the state of every
+ * member, because etcd's responses to these requests are unreliable.
  */
 public final class DowngradeModule implements Module<DowngradeArguments, ClusterState> {
     public static final ModuleSpec<DowngradeArguments> SPEC =
@@ -32,12 +32,13 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                             "etcd.downgrade",
                             DowngradeArguments.class,
                             """
-                            The cluster's own downgrade, which etcd 3.6 and later need before an older binary can \
-                            start. Enabled: etcd has validated it, every member has brought its storage to the \
-                            target and has a raft snapshot that is newer. Finished: all members run the target \
-                            and the cluster has ended the downgrade. Cancelled: no downgrade is under way; for \
-                            that a quorum is enough. The \
-                            way from 3.5 to 3.4 needs none, and must not have one.\
+                            Manages the cluster downgrade that etcd 3.6 and later require before \
+                            an older binary can start. Enabled: etcd has validated the \
+                            downgrade, and every member has migrated its storage to the target \
+                            and written a raft snapshot since. Finished: all members run the \
+                            target version and the downgrade has ended. Cancelled: no downgrade \
+                            is in progress; this needs only a quorum. A downgrade from 3.5 to \
+                            3.4 must not use this module.\
                             """,
                             """
                             - name: Enable the downgrade
@@ -49,11 +50,13 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "enabled", ValueType.Simple.BOOL, "Whether one is under way."),
+                                    "enabled",
+                                    ValueType.Simple.BOOL,
+                                    "Whether a downgrade is in progress."),
                             new DeclaredOutput(
                                     "target",
                                     ValueType.Simple.TEXT,
-                                    "Its target; empty for none."));
+                                    "The target version; empty if no downgrade is in progress."));
 
     private static final MinorVersion OLDEST_TARGET = new MinorVersion(3, 5);
 
@@ -87,10 +90,10 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         if (target.compareTo(OLDEST_TARGET) < 0) {
             return new Change.Blocked<>(
                     "a downgrade to " + target + " cannot be enabled, and would stop its members",
-                    "leave this task out: the way to 3.4 needs none");
+                    "remove this task: a downgrade to 3.4 does not need it");
         }
         if (DowngradeProgress.allRun(state, target)) {
-            return new Change.None<>(); // there is nothing left to enable it for
+            return new Change.None<>(); // the downgrade is already complete
         }
         List<ClusterProblem> silent = DowngradeProgress.silent(state);
         if (!silent.isEmpty()) {
@@ -103,7 +106,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                 DowngradeProgress.target(state).filter(t -> !DowngradeProgress.is(t, target));
         if (other.isPresent()) {
             return new Change.Blocked<>(
-                    "a downgrade to " + other.get() + " is under way",
+                    "a downgrade to " + other.get() + " is in progress",
                     "finish or cancel that first");
         }
         if (DowngradeProgress.untilEnabled(state, target).isEmpty()) {
@@ -112,14 +115,15 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
         boolean on = DowngradeProgress.isOn(state);
         if (!on && DowngradeProgress.anyRuns(state, target)) {
             if (DowngradeProgress.isAt(state, target)) {
-                return new Change.None<>(); // an upgrade was begun, and nothing has gone up yet
+                return new Change
+                        .None<>(); // a partial upgrade that has not raised the cluster version yet
             }
             return new Change.Blocked<>(
-                    "the downgrade was called off while some members run "
+                    "the downgrade was cancelled while some members run "
                             + target
-                            + " already; etcd enables it only for a cluster that is wholly at "
+                            + " already; etcd can enable it again only when all members run "
                             + target.next(),
-                    "take those back first: " + target.next().playbookBack());
+                    "roll those members back first: " + target.next().playbookBack());
         }
         return new Change.Some<>(
                 List.of(
@@ -156,11 +160,14 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     private static Change<ClusterState> cancelled(ClusterState state) {
-        // Those that do not answer learn of it from the log: they may be why it is called off.
+        // Unresponsive members do not block: they may be the reason for cancelling, and will catch
+        // up from the
+        // log.
         if (!state.hasQuorum()) {
             List<ClusterProblem> findings = ClusterHealthCheck.findings(state);
             return new Change.Blocked<>(
-                    "the cluster has no quorum to call it off: " + ClusterProblem.seen(findings),
+                    "cannot cancel the downgrade without a quorum: "
+                            + ClusterProblem.seen(findings),
                     ClusterProblem.help(findings),
                     Change.Lifted.BY_ACTS);
         }
@@ -190,8 +197,8 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     /**
-     * Nothing: members that are swapped already need it, and to call it off is a decision, which
-     * {@code cancelled} takes.
+     * There is no automatic undo: members that are already downgraded need it to stay enabled.
+     * Cancelling takes an explicit {@code cancelled} task.
      */
     @Override
     public Undo undo(

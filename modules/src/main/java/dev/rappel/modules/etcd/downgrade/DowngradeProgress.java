@@ -9,39 +9,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The progress of a cluster on its way down to a minor version; pure. */
+/** Evaluates the progress of a downgrade from an observed cluster state. */
 final class DowngradeProgress {
     private DowngradeProgress() {}
 
-    /** The problems to solve until every member is ready to be replaced by the target. */
+    /**
+     * Returns what is still missing before the members can be restarted with the target version.
+     */
     static List<ClusterProblem> untilEnabled(ClusterState state, MinorVersion target) {
         List<ClusterProblem> found = silent(state);
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
             if (status.downgrade().filter(d -> isEnabled(d, target)).isEmpty()
                     && !is(status.version(), target)) {
-                found.add(
-                        new ClusterProblem(a.host(), "it does not know of the downgrade yet", ""));
+                found.add(new ClusterProblem(a.host(), "has not seen the downgrade yet", ""));
             }
             if (tellsStorage(status.version()) && !is(status.storage().orElse(""), target)) {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
-                                "its storage is " + status.storage().orElse("of no known version"),
+                                "its storage version is " + status.storage().orElse("unknown"),
                                 state.seeJournal(a)));
             }
             if (!is(a.clusterVersion(), target)) {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
-                                "it says that the cluster is at " + a.clusterVersion(),
-                                "check whether all members answer: the leader waits for each"));
+                                "reports cluster version " + a.clusterVersion(),
+                                "check that all members respond: the leader waits for each of them"));
             }
         }
         return found;
     }
 
-    /** The problems to solve until the downgrade is finished. */
+    /** Returns what is still missing before the downgrade is finished. */
     static List<ClusterProblem> untilFinished(ClusterState state, MinorVersion target) {
         List<ClusterProblem> found = silent(state);
         for (MemberReport.Answered a : state.answered()) {
@@ -49,14 +50,14 @@ final class DowngradeProgress {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
-                                "it runs " + a.status().version(),
-                                "bring its binary to " + target));
+                                "runs " + a.status().version(),
+                                "downgrade its binary to " + target));
             }
             if (!is(a.clusterVersion(), target)) {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
-                                "it says that the cluster is at " + a.clusterVersion(),
+                                "reports cluster version " + a.clusterVersion(),
                                 "wait until all members run " + target));
             }
             if (isOn(a)) {
@@ -78,13 +79,13 @@ final class DowngradeProgress {
         return status.downgrade().filter(MemberStatus.Downgrade::enabled).isPresent();
     }
 
-    /** Whether a member itself reports that its storage was lowered. */
+    /** Whether a member reports the downgrade as enabled and its storage at the target version. */
     static boolean isLowered(MemberStatus status, MinorVersion target) {
         return status.downgrade().filter(d -> isEnabled(d, target)).isPresent()
                 && is(status.storage().orElse(""), target);
     }
 
-    /** The target of the downgrade that is on; empty where none is. */
+    /** Returns the target of the enabled downgrade, if any. */
     static Optional<String> target(ClusterState state) {
         return state.answered().stream()
                 .flatMap(a -> a.status().downgrade().stream())
@@ -102,7 +103,10 @@ final class DowngradeProgress {
         return state.answered().stream().anyMatch(a -> is(a.status().version(), target));
     }
 
-    /** Whether cluster and storage are at that version, whatever the members run. */
+    /**
+     * Whether the cluster and storage versions equal the target, regardless of the members'
+     * binaries.
+     */
     static boolean isAt(ClusterState state, MinorVersion target) {
         return state.answered().stream()
                 .allMatch(a ->
@@ -126,18 +130,18 @@ final class DowngradeProgress {
     }
 
     /**
-     * Whether a server tells the version of its storage; the same versions as {@link #hasProtocol}.
+     * Whether this server version reports its storage version, as all that {@link #hasProtocol} do.
      */
     static boolean tellsStorage(String version) {
         return MinorVersion.parse(version).filter(DowngradeProgress::hasProtocol).isPresent();
     }
 
-    /** Since 3.6 servers have a downgrade protocol, and answer what is asked of it. */
+    /** Whether this version fully implements the downgrade API, as 3.6 and later do. */
     static boolean hasProtocol(MinorVersion minor) {
         return minor.compareTo(new MinorVersion(3, 6)) >= 0;
     }
 
-    /** Whether nothing is missing but that somebody calls the downgrade off. */
+    /** Whether all members run the target version but the downgrade is still enabled. */
     static boolean isDone(ClusterState state, MinorVersion target) {
         return allRun(state, target) && isOn(state);
     }

@@ -9,7 +9,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 
-/** A cluster with its downgrade, also where its members do not tell of it, as those of 3.5. */
+/** Queries a cluster's state including its downgrade status, which 3.5 members do not report. */
 final class DowngradeStateQuery {
     private DowngradeStateQuery() {}
 
@@ -21,21 +21,21 @@ final class DowngradeStateQuery {
             case OFF -> seen;
             case UNKNOWN -> {
                 if (!seen.hasQuorum()) {
-                    yield seen; // which is what has to be told first
+                    yield seen; // the lost quorum is the more important problem to report
                 }
                 throw Failure.of(
                                 Failure.Kind.FAILED,
-                                "cannot find out whether a downgrade is enabled")
+                                "cannot determine whether a downgrade is enabled")
                         .why(
-                                "members of 3.5 did not answer, asked "
+                                "the 3.5 members did not respond in "
                                         + PendingDowngradeProbe.TRIES
-                                        + " times")
-                        .help("check whether the cluster keeps its leader, and run again");
+                                        + " attempts")
+                        .help("check that the cluster has a stable leader, and run again");
             }
         };
     }
 
-    /** The cluster as members of 3.6 would report it. */
+    /** Marks the downgrade as enabled in each member's status, as 3.6 would report it. */
     static ClusterState told(ClusterState seen) {
         MemberStatus.Downgrade on = new MemberStatus.Downgrade(true, "3.5");
         return new ClusterState(

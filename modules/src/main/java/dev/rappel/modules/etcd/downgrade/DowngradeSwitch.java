@@ -20,11 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns a downgrade on or off and looks until every member shows it. */
+/** Enables or cancels a downgrade, and polls until every member reflects the change. */
 final class DowngradeSwitch {
-    private static final Duration ENABLE = Duration.ofSeconds(20);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration NUDGE_AFTER = Duration.ofSeconds(10);
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final HostAccess host;
     private final MemberAccessByHost connections;
@@ -37,7 +37,8 @@ final class DowngradeSwitch {
     }
 
     /**
-     * A 3.5 does what it is asked here and never answers, so others are asked where there are any.
+     * Picks a voter on 3.6 or later if possible, because 3.5 applies downgrade requests but never
+     * responds.
      */
     private HostAccess speaker(ClusterState seen) {
         return seen.voters(host.partitionHosts()).stream()
@@ -52,31 +53,33 @@ final class DowngradeSwitch {
     void enable(MinorVersion target) throws Failure, InterruptedException {
         List<HostAccess> all = host.partitionHosts();
         List<Long> before = Parallel.all(all, h -> NewestRaftSnapshot.newest(h, connections));
-        boolean lowered = false;
+        boolean alreadyEnabled = false;
         HostAccess speaker = speaker(ClusterQuery.at(host, connections));
         try (EtcdClient rpc = MemberConnector.open(speaker, connections);
-                StatusPoller watch =
+                StatusPoller poller =
                         StatusPoller.of(
                                 host, connections, s -> DowngradeProgress.isLowered(s, target))) {
             MemberStatus status = rpc.status();
             if (!DowngradeProgress.tellsStorage(status.version())) {
-                throw Failure.of(Failure.Kind.REFUSED, "the downgrade is not enabled")
+                throw Failure.of(Failure.Kind.REFUSED, "cannot enable the downgrade")
                         .why(
                                 speaker.name()
                                         + " runs "
                                         + status.version()
-                                        + ", which never answers it")
+                                        + ", which never responds to this request")
                         .help("run the task on a host whose member is 3.6 or later");
             }
             if (status.downgrade()
                     .filter(d -> DowngradeProgress.isEnabled(d, target))
                     .isPresent()) {
-                // Another run asked for it: its members may have lowered before we counted.
-                lowered = true;
+                // Another run enabled it, so the members may have written their snapshots before
+                // the baseline was
+                // read.
+                alreadyEnabled = true;
             } else {
                 validate(rpc, target);
                 try {
-                    rpc.downgrade(DowngradeAction.ENABLE, target.toString(), ENABLE);
+                    rpc.downgrade(DowngradeAction.ENABLE, target.toString(), REQUEST_TIMEOUT);
                 } catch (Failure e) {
                     if (rpc.status()
                             .downgrade()
@@ -93,46 +96,52 @@ final class DowngradeSwitch {
                         new ArrayList<>(
                                 DowngradeProgress.untilEnabled(
                                         ClusterQuery.at(host, connections), target));
-                if (missing.isEmpty() && !lowered) {
-                    missing.addAll(unsaved(all, before));
+                if (missing.isEmpty() && !alreadyEnabled) {
+                    missing.addAll(withoutNewSnapshot(all, before));
                 }
                 if (missing.isEmpty()) {
                     return;
                 }
                 if (countdown.isOver()) {
-                    boolean off = !lowered && calledOff(rpc);
+                    boolean cancelled = !alreadyEnabled && tryCancel(rpc);
                     throw Failure.of(
                                     Failure.Kind.FAILED,
-                                    "not all members follow the downgrade to " + target)
+                                    "not all members completed the switch to " + target)
                             .why(ClusterProblem.seen(missing))
-                            .help(off ? "it was called off again" : "it is still enabled");
+                            .help(
+                                    cancelled
+                                            ? "the downgrade was cancelled"
+                                            : "the downgrade is still enabled");
                 }
                 if (!nudged && countdown.elapsed().compareTo(NUDGE_AFTER) > 0) {
                     nudged = true;
                     nudge(rpc);
                 }
-                host.reportProgress("lowering: " + ClusterProblem.seen(missing));
-                watch.rest();
+                host.reportProgress("downgrading: " + ClusterProblem.seen(missing));
+                poller.rest();
             }
         }
     }
 
-    /** An idle cluster lowers with its next log entry, also one that is refused for an alarm. */
+    /**
+     * Forces a log entry, which an idle cluster needs to lower its version. A write rejected by an
+     * alarm works too.
+     */
     private static void nudge(EtcdClient rpc) throws InterruptedException {
         try {
             rpc.nudge();
         } catch (Failure refused) {
-            // The status of the members tells whether it was enough.
+            // The next status poll shows whether it worked.
         }
     }
 
     /**
-     * Cancels a downgrade that this task enabled and cannot finish: it is not left to whoever comes
-     * next.
+     * Tries to cancel a downgrade that this task enabled but could not complete, so that it is not
+     * left enabled.
      */
-    private static boolean calledOff(EtcdClient rpc) throws InterruptedException {
+    private static boolean tryCancel(EtcdClient rpc) throws InterruptedException {
         try {
-            rpc.downgrade(DowngradeAction.CANCEL, "", ENABLE);
+            rpc.downgrade(DowngradeAction.CANCEL, "", REQUEST_TIMEOUT);
             return true;
         } catch (Failure e) {
             return false;
@@ -142,21 +151,20 @@ final class DowngradeSwitch {
     private static void validate(EtcdClient rpc, MinorVersion target)
             throws Failure, InterruptedException {
         try {
-            rpc.downgrade(DowngradeAction.VALIDATE, target.toString(), ENABLE);
+            rpc.downgrade(DowngradeAction.VALIDATE, target.toString(), REQUEST_TIMEOUT);
         } catch (Failure e) {
             throw e.is(EtcdError.INVALID_DOWNGRADE_TARGET)
                     ? e.help(
                             "perhaps a downgrade was cancelled while some members ran "
                                     + target
-                                    + ": first bring all of them back, as "
-                                    + target.next().playbookBack()
-                                    + " does")
+                                    + ": first roll them back with "
+                                    + target.next().playbookBack())
                     : e;
         }
     }
 
-    /** The members whose newest raft snapshot is still from before the downgrade. */
-    private List<ClusterProblem> unsaved(List<HostAccess> all, List<Long> before)
+    /** Reports members whose newest Raft snapshot predates the downgrade. */
+    private List<ClusterProblem> withoutNewSnapshot(List<HostAccess> all, List<Long> before)
             throws Failure, InterruptedException {
         List<Long> now = Parallel.all(all, h -> NewestRaftSnapshot.newest(h, connections));
         List<ClusterProblem> found = new ArrayList<>();
@@ -165,7 +173,7 @@ final class DowngradeSwitch {
                 found.add(
                         new ClusterProblem(
                                 all.get(i).name(),
-                                "it has no raft snapshot from after the lowering",
+                                "has not written a raft snapshot since the downgrade was enabled",
                                 ""));
             }
         }
@@ -173,9 +181,9 @@ final class DowngradeSwitch {
     }
 
     /**
-     * Ends the downgrade once all members run the target. That is what the leader does itself when
-     * it next looks, every 5 s unless {@code downgrade-check-time} says otherwise (0: never); it is
-     * left to it where the target is too old to answer.
+     * Ends the downgrade once all members run the target version. The leader also does this every
+     * {@code downgrade-check-time} (default 5 s; 0 disables it), so for a target too old to respond
+     * to the request, this waits for the leader.
      */
     void finish(MinorVersion target) throws Failure, InterruptedException {
         ClusterState first = DowngradeStateQuery.at(host, connections);
@@ -183,7 +191,7 @@ final class DowngradeSwitch {
             cancel(first);
             return;
         }
-        try (StatusPoller watch =
+        try (StatusPoller poller =
                 StatusPoller.of(
                         host,
                         connections,
@@ -193,15 +201,15 @@ final class DowngradeSwitch {
             Poller.until(
                     host,
                     timeout,
-                    watch::rest,
+                    poller::rest,
                     "the downgrade to " + target + " is not finished",
                     () ->
                             DowngradeProgress.untilFinished(
                                     DowngradeStateQuery.at(host, connections), target));
-        } catch (Failure late) {
+        } catch (Failure timedOut) {
             ClusterState now = DowngradeStateQuery.at(host, connections);
             if (!DowngradeProgress.isDone(now, target)) {
-                throw late;
+                throw timedOut;
             }
             cancel(now);
         }
@@ -219,7 +227,7 @@ final class DowngradeSwitch {
                     .anyMatch(a -> DowngradeProgress.tellsStorage(a.status().version()))) {
                 throw e;
             }
-            // A 3.5 never answers this; what it did shows below.
+            // 3.5 never responds to this request; the loop below checks the result.
         }
         Countdown countdown = new Countdown(timeout);
         while (true) {
@@ -235,7 +243,9 @@ final class DowngradeSwitch {
             if (missing.isEmpty()) {
                 return;
             } else if (countdown.isOver()) {
-                throw Failure.of(Failure.Kind.FAILED, "the downgrade was not called off everywhere")
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "the downgrade was not cancelled on all members")
                         .why(ClusterProblem.seen(missing))
                         .help(
                                 state.leader()
@@ -243,13 +253,13 @@ final class DowngradeSwitch {
                                         .orElse("check whether the cluster has a leader"));
             }
             host.reportProgress("waiting: " + ClusterProblem.seen(missing));
-            host.pause(PAUSE);
+            host.pause(POLL_INTERVAL);
         }
     }
 
     /**
-     * The problems to solve until the cluster and its storage are back at the version that all
-     * members run; none are looked for before all answer.
+     * Reports members whose cluster or storage version has not returned to the version that all
+     * members run. Empty unless all members respond.
      */
     private static List<ClusterProblem> notRaised(ClusterState state) {
         List<MinorVersion> minors =
@@ -270,7 +280,7 @@ final class DowngradeSwitch {
                             found.add(
                                     new ClusterProblem(
                                             a.host(),
-                                            "cluster and storage are not back at "
+                                            "the cluster and storage versions are not back at "
                                                     + minors.getFirst(),
                                             "")));
         }

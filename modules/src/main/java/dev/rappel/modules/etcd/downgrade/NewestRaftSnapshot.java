@@ -10,9 +10,8 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import java.time.Duration;
 
 /**
- * The newest raft snapshot on a member's disk. An older server replays the log from there: only
- * once a snapshot lies behind the lowering can it start; else it meets entries that it does not
- * know.
+ * Finds the newest Raft snapshot on a member's disk. An older server replays the log from that
+ * snapshot, so it can start only if the snapshot was written after the downgrade was enabled.
  */
 final class NewestRaftSnapshot {
     private static final String NEWEST =
@@ -23,13 +22,13 @@ final class NewestRaftSnapshot {
 
     private NewestRaftSnapshot() {}
 
-    /** The log index of the newest one; 0 where there is none yet. */
+    /** Returns the log index of the newest snapshot; 0 if there is none. */
     static long newest(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        String folder = MemberConnector.dataDir(host, connections);
+        String dataDir = MemberConnector.dataDir(host, connections);
         ScriptResult reply =
                 host.run(
-                        Script.of(NEWEST, Duration.ofSeconds(15), new Value.Text(folder))
+                        Script.of(NEWEST, Duration.ofSeconds(15), new Value.Text(dataDir))
                                 .having(Script.Impact.NONE));
         if (!reply.ok()) {
             throw Failure.of(

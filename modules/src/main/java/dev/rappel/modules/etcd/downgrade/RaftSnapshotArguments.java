@@ -14,22 +14,21 @@ import java.util.Optional;
 /** Arguments of {@code etcd.raft_snapshot}. */
 public record RaftSnapshotArguments(
         @Doc(
-                        "The minor version that the members go back to; which patch it will be is read"
-                                + " from the programs that lie on the hosts.")
+                        "The minor version that the members roll back to. The patch version is read from the binaries kept on the hosts.")
                 @ExampleValue("\"3.7\"")
                 VersionNumber version,
-        @Doc("The release that `etcd.binary` is given for the way back, if any.")
+        @Doc("The release archive passed to `etcd.binary` for the rollback, if any.")
                 @ExampleValue("etcd-v3.7.4-linux-amd64.tar.gz")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 Optional<String> archive,
-        @Doc("How long to wait until every member has one.")
+        @Doc("How long to wait for every member to write a snapshot.")
                 @DefaultValue("60s")
                 @ExampleValue("2m")
                 Duration timeout,
         @FlattenedRecord MemberAccess access) {
     public RaftSnapshotArguments {
         if (version.parts().size() < 2) {
-            throw new IllegalArgumentException("`version` is a minor version such as 3.7");
+            throw new IllegalArgumentException("`version` must be a minor version, such as 3.7");
         }
     }
 }

@@ -27,16 +27,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Makes every member write a raft snapshot from which the version that returns can start. */
+/** Forces every member to write a Raft snapshot from which the rollback version can start. */
 public final class RaftSnapshotModule
         implements Module<RaftSnapshotArguments, RaftSnapshotModule.State> {
-    /** The minor whose members write what others cannot read, and that forces the snapshots. */
+    /**
+     * The version that writes the unreadable log entries. Enabling a downgrade to it forces the
+     * snapshots.
+     */
     private static final MinorVersion OLD = new MinorVersion(3, 5);
 
     /**
-     * The state of the cluster, with the members that lack a snapshot.
+     * The state of the cluster.
      *
-     * @param without the hosts whose members could not start; empty for none
+     * @param without the hosts whose members need a newer snapshot
      */
     public record State(ClusterState cluster, List<String> without) {
         public State {
@@ -49,13 +52,14 @@ public final class RaftSnapshotModule
                     "etcd.raft_snapshot",
                     RaftSnapshotArguments.class,
                     """
-                    Every member has a raft snapshot from which the program that comes back can start. etcd \
-                    3.7.0 to 3.7.3 end on log entries that members of 3.5 wrote; a snapshot that is newer \
-                    leaves them behind. Where it is missing, a downgrade to 3.5 is enabled, which makes every \
-                    member write one, and cancelled again; no member is restarted.\
+                    Ensures that every member has a raft snapshot from which the rollback \
+                    version can start. etcd 3.7.0 to 3.7.3 crash on log entries written by 3.5; \
+                    a newer snapshot skips them. If a member lacks one, a downgrade to 3.5 is \
+                    enabled, which makes every member write a snapshot, and then cancelled. No \
+                    member is restarted.\
                     """,
                     """
-                    - name: Leave behind what 3.7 cannot read
+                    - name: Write raft snapshots that 3.7 can start from
                       etcd.raft_snapshot:
                         version: "3.7"
                       become: true
@@ -64,9 +68,6 @@ public final class RaftSnapshotModule
 
     private final MemberDiscovery discovery;
 
-    /**
-     * @param discovery asks the hosts for their members
-     */
     public RaftSnapshotModule(MemberDiscovery discovery) {
         this.discovery = discovery;
     }
@@ -83,7 +84,8 @@ public final class RaftSnapshotModule
         return new ObservationMethod.Direct<>(host -> {
             List<HostAccess> all = host.partitionHosts();
             Optional<VersionNumber> release = ArchiveVersionReader.given(call);
-            List<Boolean> without = Parallel.all(all, h -> isWithout(h, connections, to, release));
+            List<Boolean> without =
+                    Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
             return new State(
                     ClusterQuery.at(host, connections),
                     all.stream()
@@ -93,8 +95,11 @@ public final class RaftSnapshotModule
         });
     }
 
-    /** Whether a member would end at its start; one that runs the new minor has started. */
-    private boolean isWithout(
+    /**
+     * Whether the member would crash when started with the rollback version. One that already runs
+     * it is safe.
+     */
+    private boolean needsSnapshot(
             HostAccess host,
             MemberAccessByHost connections,
             MinorVersion to,
@@ -111,7 +116,7 @@ public final class RaftSnapshotModule
         return !runs && UnreadableWalEntries.stop(host, member, next);
     }
 
-    /** Where nothing tells which patch will come it may be any. */
+    /** Assumes the oldest patch release when the actual one is unknown. */
     private static VersionNumber oldest(MinorVersion minor) {
         return VersionNumber.parse(minor + ".0").orElseThrow();
     }
@@ -130,9 +135,9 @@ public final class RaftSnapshotModule
                         .toList();
         if (!silent.isEmpty() || !others.isEmpty()) {
             return new Change.Blocked<>(
-                    "etcd 3.7.0 to 3.7.3 end when they start on the log of %s, which has entries of"
+                    "etcd 3.7.0 to 3.7.3 crash at startup on the log of %s, which has entries written by"
                                     .formatted(hosts)
-                            + " 3.5. A raft snapshot would leave these behind, but members write one"
+                            + " 3.5. A raft snapshot would skip them, but members write one"
                             + " only while all run %s, and %s %s not"
                                     .formatted(
                                             OLD.next(),
@@ -144,8 +149,7 @@ public final class RaftSnapshotModule
                     (silent.isEmpty()
                                     ? ""
                                     : "start etcd on " + String.join(", ", silent) + " first; or ")
-                            + "go back to a later 3.7:"
-                            + " -e etcd_old_archive=/path/to/etcd-v3.7.4-linux-amd64.tar.gz",
+                            + "roll back to a later 3.7: -e etcd_old_archive=/path/to/etcd-v3.7.4-linux-amd64.tar.gz",
                     Change.Lifted.BY_ACTS);
         }
         return new Change.Some<>(
@@ -153,9 +157,9 @@ public final class RaftSnapshotModule
                         Act.quiet(
                                 Act.Kind.CHANGE,
                                 "raft snapshots",
-                                "written by every member: the log of "
+                                "force one on every member: the log of "
                                         + hosts
-                                        + " has entries of 3.5, on which 3.7.0 to 3.7.3 end")),
+                                        + " has entries written by 3.5, which crash 3.7.0 to 3.7.3")),
                 new State(state.cluster, List.of()),
                 Set.of());
     }

@@ -1,7 +1,7 @@
 /**
- * Downgrades as etcd itself knows them: agreed on, ended, called off.
+ * Drives etcd's downgrade API: enabling, finishing and cancelling a downgrade.
  *
- * <p>Must not know how members are reached: the room {@code cluster} does that.
+ * <p>Connecting to members is left to the {@code cluster} package.
  */
 @NullMarked
 package dev.rappel.modules.etcd.downgrade;

@@ -20,12 +20,14 @@ import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Set;
 
-/** Moves leadership away from the member of a host. */
+/** Transfers leadership away from the member on a host. */
 public final class LeaderStepDownModule
         implements Module<LeaderStepDownArguments, LeaderStepDownModule.State> {
     /**
-     * @param leads whether the host's member leads
-     * @param others how many other voters there are
+     * The member's role.
+     *
+     * @param leads whether the host's member is the leader
+     * @param others the number of other voters
      */
     public record State(boolean leads, int others) {}
 
@@ -34,12 +36,13 @@ public final class LeaderStepDownModule
                             "etcd.leader",
                             LeaderStepDownArguments.class,
                             """
-                            The member of this host does not lead its cluster. Where it does, leadership is \
-                            handed to the voter that is furthest with the log, best to one that runs the wanted \
-                            version already. The only voter of a cluster is left as it is.\
+                            Ensures that this host's member is not the leader. If it is, \
+                            leadership is transferred to the most up-to-date voter, preferring \
+                            one that already runs the wanted version. A cluster's only voter is \
+                            left alone.\
                             """,
                             """
-                            - name: Another member leads
+                            - name: Transfer leadership
                               etcd.leader:
                                 to_version: 3.6.14
                               become: true
@@ -48,7 +51,7 @@ public final class LeaderStepDownModule
                             new DeclaredOutput(
                                     "handed_to",
                                     ValueType.Simple.TEXT,
-                                    "The host that leads now; empty where nothing was done."));
+                                    "The host of the new leader; empty if nothing was done."));
 
     @Override
     public ModuleSpec<LeaderStepDownArguments> spec() {
@@ -90,14 +93,14 @@ public final class LeaderStepDownModule
                         MemberAccessByHost.of(call, LeaderStepDownArguments::access),
                         call.args().toVersion())
                 .from(host)
-                .map(heir -> new ResultBuilder().put("handed_to", heir).fields())
+                .map(successor -> new ResultBuilder().put("handed_to", successor).fields())
                 .orElseGet(ModuleCall::nothing);
     }
 
     @Override
     public Undo undo(
             State before, ModuleCall<LeaderStepDownArguments> call, Change.Some<State> change) {
-        return new Undo.Nothing(); // who leads is the same to everybody
+        return new Undo.Nothing(); // it does not matter which member leads
     }
 
     @Override

@@ -21,55 +21,56 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hands leadership from a member to the most suitable voter.
+ * Transfers leadership from a member to the most suitable voter.
  *
- * @param wanted the version that the heir runs best, or only its minor
+ * @param wanted the full or minor version that the new leader should preferably run
  */
 public record LeadershipTransfer(MemberAccessByHost connections, Optional<VersionNumber> wanted) {
     private static final String SUBJECT = "leadership";
-    private static final Duration SEEN = Duration.ofSeconds(15);
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** The time in which it may yet go after etcd has said that it did not. */
-    private static final Duration LATE = Duration.ofSeconds(1);
+    /** How long to keep watching after etcd reports that the transfer failed. */
+    private static final Duration GRACE_AFTER_ERROR = Duration.ofSeconds(1);
 
-    /** The number of transfers before somebody must see why leadership does not stay. */
-    private static final int TIMES = 3;
+    /** The maximum number of transfers when leadership keeps returning. */
+    private static final int MAX_ATTEMPTS = 3;
 
-    private static final String LOOK = "look at the cluster: etcdctl endpoint status --cluster";
+    private static final String STATUS_HELP =
+            "check the cluster: etcdctl endpoint status --cluster";
 
     private record Transfer() implements Effect {}
 
-    /** The same for people and journals. */
+    /** Returns the act that represents a transfer in plans and journals. */
     public static Act act(Optional<VersionNumber> wanted) {
         return Act.quiet(
                         Act.Kind.CHANGE,
                         SUBJECT,
-                        "handed to another voter"
-                                + wanted.map(v -> ", best one of " + v).orElse(""))
+                        "transfer to another voter"
+                                + wanted.map(v -> ", preferably one already on " + v).orElse(""))
                 .having(List.of(new Transfer(), Approval.FOLLOWS_ROLE));
     }
 
-    /** Whether an act is one of these. */
+    /** Whether the act is a leadership transfer. */
     public static boolean is(Act act) {
         return act.effects(Transfer.class).findAny().isPresent();
     }
 
     /**
-     * Hands it over, and waits until the member of this host has let it go. Where it comes back at
-     * once, it is handed over again, and not for ever.
+     * Transfers leadership and waits until this host's member has stepped down. Retries a few times
+     * if leadership returns immediately.
      *
-     * @return the host that leads now; empty where this one did not lead any more
+     * @return the host of the new leader; empty if this member was no longer the leader
      */
     public Optional<String> from(HostAccess host) throws Failure, InterruptedException {
-        for (int times = 1; times <= TIMES; times++) {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             ClusterState state = ClusterSurvey.of(host, connections);
             Optional<MemberReport.Answered> leader =
                     state.on(host.name()).filter(s -> s.status().leads());
             if (leader.isEmpty()) {
-                return Optional.empty(); // it has gone elsewhere by itself
+                return Optional.empty(); // leadership has already moved
             }
-            MemberReport.Answered heir =
+            MemberReport.Answered successor =
                     heir(state, host.name(), wanted)
                             .orElseThrow(() ->
                                     Failure.of(
@@ -77,42 +78,43 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                                                     "leadership stays on " + host.name())
                                             .why("no other voter is healthy")
                                             .help("start the other members first"));
-            host.reportProgress("handing leadership to " + heir.host());
+            host.reportProgress("leadership " + host.name() + " → " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-                if (goes(host, rpc, heir.status().id(), leader.get().status().raftTerm())) {
-                    return Optional.of(heir.host());
+                if (goes(host, rpc, successor.status().id(), leader.get().status().raftTerm())) {
+                    return Optional.of(successor.host());
                 }
             } catch (Failure refused) {
-                if (times == TIMES || refused.kind() == Failure.Kind.UNREACHABLE) {
+                if (attempt == MAX_ATTEMPTS || refused.kind() == Failure.Kind.UNREACHABLE) {
                     throw refused;
                 }
             }
         }
         throw Failure.of(Failure.Kind.FAILED, "leadership keeps returning to " + host.name())
-                .why("it was handed over " + TIMES + " times, and came back each time")
-                .help(LOOK);
+                .why("it was transferred " + MAX_ATTEMPTS + " times, and came back each time")
+                .help(STATUS_HELP);
     }
 
     /**
-     * Whether it has gone; false where it has come back already.
+     * Requests one transfer. Returns true if leadership moved, and false if it has already
+     * returned.
      *
-     * @throws Failure where it has not gone; what etcd says of that counts only then, for a member
-     *     under load answers late and hands it over all the same
+     * @throws Failure if it did not move; etcd's own error is reported only then, because a busy
+     *     member may respond late and still complete the transfer
      */
-    static boolean goes(HostAccess host, EtcdClient rpc, long heir, long term)
+    static boolean goes(HostAccess host, EtcdClient rpc, long successor, long term)
             throws Failure, InterruptedException {
-        Failure stays =
+        Failure failure =
                 Failure.of(Failure.Kind.FAILED, "leadership did not leave " + host.name())
-                        .why("after " + SEEN.toSeconds() + " s it still leads")
-                        .help(LOOK);
-        Duration given = SEEN;
+                        .why("still the leader after " + TRANSFER_TIMEOUT.toSeconds() + " s")
+                        .help(STATUS_HELP);
+        Duration timeout = TRANSFER_TIMEOUT;
         try {
-            rpc.moveLeader(heir);
+            rpc.moveLeader(successor);
         } catch (Failure refused) {
-            stays = refused;
-            given = LATE;
+            failure = refused;
+            timeout = GRACE_AFTER_ERROR;
         }
-        Countdown countdown = new Countdown(given);
+        Countdown countdown = new Countdown(timeout);
         while (true) {
             switch (way(rpc.status(), term)) {
                 case GONE -> {
@@ -124,13 +126,13 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                 case GOING -> {}
             }
             if (countdown.isOver()) {
-                throw stays;
+                throw failure;
             }
-            host.pause(PAUSE);
+            host.pause(POLL_INTERVAL);
         }
     }
 
-    /** The progress of leadership on its way from a member. */
+    /** The progress of a leadership transfer. */
     enum Way {
         GOING,
         GONE,
@@ -138,9 +140,10 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
     }
 
     /**
-     * Tells it from what the member says of itself.
+     * Derives the progress from the old leader's status.
      *
-     * @param term in which it led when leadership was to go: nobody leads twice in one
+     * @param term its term when the transfer began; leading in a later term means that it was
+     *     re-elected
      */
     static Way way(MemberStatus now, long term) {
         if (now.leads()) {
@@ -150,8 +153,8 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
     }
 
     /**
-     * The member to lead next: one that is done already, then the one furthest with the log; none
-     * with damaged data; pure.
+     * Chooses the next leader among the healthy voters without corrupt data, preferring the wanted
+     * version and then the highest applied index.
      */
     static Optional<MemberReport.Answered> heir(
             ClusterState state, String leader, Optional<VersionNumber> wanted) {

@@ -1,7 +1,7 @@
 /**
- * Leadership is handed to another member before this one is stopped.
+ * Transfers leadership away from a member before it is stopped.
  *
- * <p>Must not know how members are reached: the room {@code cluster} does that.
+ * <p>Connecting to members is left to the {@code cluster} package.
  */
 @NullMarked
 package dev.rappel.modules.etcd.leadership;

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an etcd database says about its cluster (server/storage/schema in etcd's source).
+ * The cluster metadata stored in an etcd database (server/storage/schema in etcd's source).
  *
  * @param lastKeyRevision the revision of the newest key, to which {@code --bump-revision} adds
  * @param revision the revision at which a member starts with this database; higher than that of the
  *     newest key once a compaction has removed the latest deletions
- * @param storage the version of the data's format; empty before 3.6
+ * @param storage the storage version; empty before 3.6
  */
 public record BackendSummary(
         long lastKeyRevision,
@@ -39,7 +39,7 @@ public record BackendSummary(
         alarms = List.copyOf(alarms);
     }
 
-    /** Reads a few pages of a database of this length, however large it is. */
+    /** Reads the summary, touching only a few pages regardless of the database's size. */
     public static BackendSummary read(Source source, long length) throws IOException {
         try {
             BoltTree tree = BoltTree.open(source, length);
@@ -62,7 +62,7 @@ public record BackendSummary(
                     members,
                     alarms);
         } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
-            throw new IOException("a page is damaged", e);
+            throw new IOException("a page is corrupt", e);
         }
     }
 

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The pages in which etcd's database keeps its buckets: a header, an element for each entry, and
- * the keys and values that the elements point to (bbolt, internal/common/page.go).
+ * A read-only view of a bbolt database. Each page has a header, one element per entry, and the keys
+ * and values that the elements point to (bbolt, internal/common/page.go).
  *
- * @param length of the file
- * @param size of a page
- * @param root the first page of the list of buckets
+ * @param length the file length
+ * @param size the page size
+ * @param root the page number of the root bucket
  */
 record BoltTree(BackendSummary.Source file, long length, long size, long root) {
     private static final int META = 80;
@@ -25,8 +25,8 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
     private static final int LEAF = 2;
     private static final int BRANCH = 1;
 
-    /** More than a database of any size has. */
-    private static final int DEPTH = 32;
+    /** Exceeds the depth of any real tree; guards against cycles. */
+    private static final int MAX_DEPTH = 32;
 
     /** Opens the tree of the newest transaction. */
     static BoltTree open(BackendSummary.Source file, long length) throws IOException {
@@ -36,7 +36,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
 
     /** Reads every page of every bucket. */
     void verify() throws IOException {
-        visit(page(root), DEPTH, (_, bucket) -> visit(first(bucket), DEPTH, (_, _) -> {}));
+        visit(page(root), MAX_DEPTH, (_, bucket) -> visit(first(bucket), MAX_DEPTH, (_, _) -> {}));
     }
 
     /**
@@ -45,7 +45,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
     void forEach(String bucket, Visitor visitor) throws IOException {
         Optional<Page> page = bucket(bucket);
         if (page.isPresent()) {
-            visit(page.get(), DEPTH, visitor);
+            visit(page.get(), MAX_DEPTH, visitor);
         }
     }
 
@@ -59,25 +59,25 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
             if (page.isLeaf()) {
                 visitor.entry(page.key(entry), page.value(entry));
             } else {
-                visit(below(page, entry, depth), depth - 1, visitor);
+                visit(child(page, entry, depth), depth - 1, visitor);
             }
         }
     }
 
-    /** The last key of a bucket; empty where there is no such bucket, or nothing in it. */
+    /** Returns the last key of a bucket; empty if the bucket is missing or empty. */
     Optional<byte[]> lastKey(String bucket) throws IOException {
         Optional<Page> page = bucket(bucket);
-        for (int depth = DEPTH; page.isPresent() && !page.get().isLeaf(); depth--) {
-            page = Optional.of(below(page.get(), page.get().count() - 1, depth));
+        for (int depth = MAX_DEPTH; page.isPresent() && !page.get().isLeaf(); depth--) {
+            page = Optional.of(child(page.get(), page.get().count() - 1, depth));
         }
         return page.filter(leaf -> leaf.count() > 0).map(leaf -> leaf.key(leaf.count() - 1));
     }
 
-    /** The value of a key in a bucket; empty where there is none. */
+    /** Returns the value of a key in a bucket, if it exists. */
     Optional<byte[]> value(String bucket, String key) throws IOException {
         Optional<Page> page = bucket(bucket);
         Optional<ByteBuffer> found =
-                page.isEmpty() ? Optional.empty() : entry(key, page.get(), DEPTH);
+                page.isEmpty() ? Optional.empty() : entry(key, page.get(), MAX_DEPTH);
         return found.map(value -> {
             byte[] bytes = new byte[value.remaining()];
             value.get(bytes);
@@ -86,7 +86,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
     }
 
     private Optional<Page> bucket(String name) throws IOException {
-        Optional<ByteBuffer> found = entry(name, page(root), DEPTH);
+        Optional<ByteBuffer> found = entry(name, page(root), MAX_DEPTH);
         return found.isEmpty() ? Optional.empty() : Optional.of(first(found.get()));
     }
 
@@ -94,7 +94,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
         for (int entry = 0; entry < page.count(); entry++) {
             Optional<ByteBuffer> found = Optional.empty();
             if (!page.isLeaf()) {
-                found = entry(name, below(page, entry, depth), depth - 1);
+                found = entry(name, child(page, entry, depth), depth - 1);
             } else if (name.equals(new String(page.key(entry), StandardCharsets.US_ASCII))) {
                 found = Optional.of(page.value(entry));
             }
@@ -105,23 +105,23 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
         return Optional.empty();
     }
 
-    /** A bucket's first page; a small bucket has its only one within its entry. */
+    /** Returns a bucket's root page, which is stored inline for a small bucket. */
     private Page first(ByteBuffer bucket) throws IOException {
         long number = bucket.getLong(0);
         return number == 0 ? new Page(part(bucket, HEADER, bucket.limit() - HEADER)) : page(number);
     }
 
-    private Page below(Page page, int entry, int depth) throws IOException {
+    private Page child(Page page, int entry, int depth) throws IOException {
         if (depth == 0) {
-            throw new IOException("its pages lead in a circle");
+            throw new IOException("its pages form a cycle");
         }
         return page(page.bytes.getLong(HEADER + entry * ELEMENT + 8));
     }
 
-    /** Reads a page with all that overflows it. */
+    /** Reads a page, including its overflow pages. */
     private Page page(long number) throws IOException {
         if (number < 0 || number >= length / size) {
-            throw new IOException("page " + number + " is past its end");
+            throw new IOException("page " + number + " is beyond the end of the file");
         }
         byte[] bytes = file.read(number * size, (int) size);
         long pages =
@@ -131,14 +131,14 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
                                         .order(ByteOrder.LITTLE_ENDIAN)
                                         .getInt(HEADER - Integer.BYTES));
         if ((number + pages) * size > length || pages * size > Integer.MAX_VALUE) {
-            throw new IOException("page " + number + " reaches past its end");
+            throw new IOException("page " + number + " extends beyond the end of the file");
         }
         if (pages > 1) {
             bytes = file.read(number * size, (int) (pages * size));
         }
         Page page = new Page(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
         if ((page.flags() & (LEAF | BRANCH)) == 0) {
-            throw new IOException("page " + number + " is not of a bucket");
+            throw new IOException("page " + number + " is not a branch or leaf page");
         }
         return page;
     }
@@ -147,10 +147,12 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
         return bytes.slice(at, length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** One of the two must be whole, and the newer whole one must not reach past the end. */
+    /**
+     * Returns the newer of the valid meta pages, and checks that the file is as long as it claims.
+     */
     private static Meta newest(BackendSummary.Source in, long end) throws IOException {
         Optional<Meta> first = meta(in, 0);
-        // Where the first is damaged its page size is not known; a page has at least 1 KiB.
+        // If the first is corrupt the page size is unknown, so try each size from 1 KiB up.
         Optional<Meta> second = Optional.empty();
         for (long page = first.map(Meta::page).orElse(1024L);
                 second.isEmpty() && page <= 1 << 16 && page + META <= end;
@@ -164,31 +166,34 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
                 Stream.concat(first.stream(), second.stream())
                         .max(Comparator.comparingLong(Meta::txid));
         if (newer.isEmpty()) {
-            throw new IOException("neither of its meta pages is whole");
+            throw new IOException("both meta pages are corrupt");
         }
-        long has = end / newer.get().page;
-        if (newer.get().pages > has) {
-            throw new IOException("it should have " + newer.get().pages + " pages and has " + has);
+        long actualPages = end / newer.get().page;
+        if (newer.get().pages > actualPages) {
+            throw new IOException(
+                    "it should have " + newer.get().pages + " pages but has " + actualPages);
         }
         return newer.get();
     }
 
     /**
-     * @param page its size
-     * @param pages how many are in use
-     * @param root the page where the list of buckets begins
+     * A bbolt meta page.
+     *
+     * @param page the page size
+     * @param pages the number of pages in use
+     * @param root the page number of the root bucket
      */
     private record Meta(long page, long pages, long txid, long root) {}
 
     private static Optional<Meta> meta(BackendSummary.Source in, long at) throws IOException {
         byte[] bytes = in.read(at, META);
         ByteBuffer fields = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        boolean whole =
+        boolean valid =
                 fields.getInt(16) == MAGIC
                         && fields.getInt(20) == VERSION
                         && fields.getInt(24) > 0
                         && fields.getLong(72) == fnv1a(bytes, 16, 72);
-        return whole
+        return valid
                 ? Optional.of(
                         new Meta(
                                 fields.getInt(24),
@@ -219,7 +224,7 @@ record BoltTree(BackendSummary.Source file, long length, long size, long root) {
             return Short.toUnsignedInt(bytes.getShort(10));
         }
 
-        /** The key of an entry of a leaf. */
+        /** Returns the key of a leaf entry. */
         byte[] key(int entry) {
             int at = HEADER + entry * ELEMENT;
             ByteBuffer stored = part(bytes, at + bytes.getInt(at + 4), bytes.getInt(at + 8));

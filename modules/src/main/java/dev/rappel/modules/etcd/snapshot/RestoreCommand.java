@@ -4,15 +4,13 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Map;
 
-/**
- * The command that makes a new cluster of a snapshot, for the tools of the version that took it.
- */
+/** Builds the command that restores a snapshot, using the tools of the version that took it. */
 final class RestoreCommand {
     private static final MinorVersion HAS_UTL = new MinorVersion(3, 5);
 
     /**
-     * The first patches whose tools can leave revisions out. 3.5 can since 3.5.10; of 3.4 only late
-     * patches can, and this is the first that a cluster is brought down to.
+     * The first patch releases known to support {@code --bump-revision}. Only late 3.4 patches do;
+     * 3.4.32 is the oldest that a cluster can be downgraded to.
      */
     private static final Map<MinorVersion, Integer> CAN_BUMP =
             Map.of(new MinorVersion(3, 4), 32, new MinorVersion(3, 5), 10);
@@ -20,11 +18,11 @@ final class RestoreCommand {
     private RestoreCommand() {}
 
     /**
-     * Writes it. Revisions go on well above those that clients have seen, and all older ones count
-     * as compacted: otherwise whoever keeps a cache, such as the controllers of Kubernetes, misses
-     * what changed (etcd.io/docs/v3.7/op-guide/recovery, "Restoring with revision bump").
+     * Returns the command. It bumps the revision and marks older ones as compacted, because
+     * otherwise clients with a cache, such as Kubernetes controllers, miss changes
+     * (etcd.io/docs/v3.7/op-guide/recovery, "Restoring with revision bump").
      *
-     * @param file the snapshot's name
+     * @param file the snapshot's file name
      * @param server the version of the member that it was taken from
      */
     static String of(String file, String server) {

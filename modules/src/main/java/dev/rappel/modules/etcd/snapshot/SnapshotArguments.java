@@ -11,22 +11,21 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.snapshot}. */
 public record SnapshotArguments(
-        @Doc("The folder for it, on the machine that runs rappel; made where it is missing.")
+        @Doc("The directory for the snapshot, on the machine that runs rappel. Created if missing.")
                 @ExampleValue("backups/prod")
                 Path folder,
         @Doc(
-                        "How many snapshots of this cluster at this version to keep there, this one among them; 0 for all.")
+                        "How many snapshots of this cluster and version to keep, including the new one. 0 keeps all.")
                 @DefaultValue("0")
                 @ExampleValue("5")
                 int keep,
-        @Doc("How long it may take.")
+        @Doc("The timeout for taking the snapshot.")
                 @DefaultFromVariable("etcd_snapshot_timeout")
                 @DefaultValue("10m")
                 @ExampleValue("30m")
                 Duration timeout,
         @Doc(
-                        "How long each member may take to hash all of its data, before the snapshot is"
-                                + " taken: one that differs from the others' is none of the cluster.")
+                        "The timeout for each member to hash its data beforehand. No snapshot is taken if the hashes differ.")
                 @DefaultFromVariable("etcd_hash_timeout")
                 @DefaultValue("10m")
                 @ExampleValue("30m")
@@ -34,7 +33,7 @@ public record SnapshotArguments(
         @FlattenedRecord MemberAccess access) {
     public SnapshotArguments {
         if (keep < 0) {
-            throw new IllegalArgumentException("`keep` is less than nothing");
+            throw new IllegalArgumentException("`keep` must not be negative");
         }
     }
 }

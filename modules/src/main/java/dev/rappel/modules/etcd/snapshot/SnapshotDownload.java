@@ -31,7 +31,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Set;
 
-/** Takes one snapshot: stream, make durable, verify, rename, describe, thin out. */
+/**
+ * Takes one snapshot: streams, syncs, verifies and renames it, writes its metadata, and applies the
+ * retention limit.
+ */
 final class SnapshotDownload {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -47,33 +50,33 @@ final class SnapshotDownload {
     }
 
     Value.Fields run() throws Failure, InterruptedException {
-        Path folder = args.folder().toAbsolutePath().normalize();
+        Path directory = args.folder().toAbsolutePath().normalize();
         ClusterState cluster = ClusterQuery.at(host, connections);
         DataComparison.compare(host, connections, cluster, args.hashTimeout());
-        HostAccess speaker = cluster.speaker(host);
-        try (EtcdClient rpc = MemberConnector.open(speaker, connections)) {
-            // All that was written before this read is in the snapshot.
+        HostAccess voter = cluster.speaker(host);
+        try (EtcdClient rpc = MemberConnector.open(voter, connections)) {
+            // The snapshot contains every write that completed before this read.
             long revision = rpc.linearizableRead(EtcdClient.CALL);
             MemberStatus status = rpc.status();
             String clusterVersion = rpc.clusterVersion();
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             String stem = "etcd-" + MemberStatus.hex(status.cluster());
-            Path file = folder.resolve(stem + "-" + STAMP.format(now) + "-" + revision + ".db");
-            Path part = folder.resolve(file.getFileName() + ".part");
-            sweep(folder, stem);
+            Path file = directory.resolve(stem + "-" + STAMP.format(now) + "-" + revision + ".db");
+            Path part = directory.resolve(file.getFileName() + ".part");
+            deletePartialFiles(directory, stem);
             SnapshotFile taken;
             try {
                 receive(rpc, part);
                 taken = SnapshotFile.verified(part);
                 new SnapshotMetadataFile(file).write(taken, status, clusterVersion, revision, now);
                 Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-                sync(folder);
+                sync(directory);
             } finally {
                 Files.deleteIfExists(part);
             }
             SnapshotRetention.apply(file, stem, args.keep());
-            host.reportProgress("kept as " + file + ", and how to restore it beside it");
+            host.reportProgress("saved as " + file + ", with restore instructions next to it");
             return new ResultBuilder()
                     .put("path", file.toString())
                     .put("sha256", taken.sha256())
@@ -81,18 +84,24 @@ final class SnapshotDownload {
                     .put("revision", revision)
                     .fields();
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "the snapshot cannot be kept in " + folder)
+            throw Failure.of(Failure.Kind.FAILED, "cannot save the snapshot in " + directory)
                     .why(
                             e instanceof NoSuchFileException
-                                    ? "it cannot be made"
+                                    ? "the directory cannot be created"
                                     : String.valueOf(e.getMessage()))
-                    .help("see that the folder can be written and has room: df -h " + folder);
+                    .help(
+                            "check that the directory is writable and has free space: df -h "
+                                    + directory);
         }
     }
 
-    /** Removes the remains of runs that were killed: no two are at work on one cluster. */
-    private static void sweep(Path folder, String stem) throws IOException {
-        try (DirectoryStream<Path> parts = Files.newDirectoryStream(folder, stem + "-*.db.part")) {
+    /**
+     * Deletes partial files left by killed runs. This is safe because only one run works on a
+     * cluster at a time.
+     */
+    private static void deletePartialFiles(Path directory, String stem) throws IOException {
+        try (DirectoryStream<Path> parts =
+                Files.newDirectoryStream(directory, stem + "-*.db.part")) {
             for (Path part : parts) {
                 Files.deleteIfExists(part);
             }
@@ -118,9 +127,9 @@ final class SnapshotDownload {
         }
     }
 
-    /** A rename is durable once its folder is. */
-    private static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    /** Syncs a directory, which makes a rename in it durable. */
+    private static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

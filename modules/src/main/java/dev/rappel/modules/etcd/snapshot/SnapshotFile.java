@@ -12,21 +12,20 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * A snapshot on disk: the database as etcd wrote it, and the SHA-256 of it in the last 32 bytes. A
- * copy of a member's {@code member/snap/db} is the same without the hash.
+ * A snapshot file: an etcd database followed by its 32-byte SHA-256. A copy of a member's {@code
+ * member/snap/db} has the same format without the hash.
  *
- * @param size bytes, the hash included
- * @param sha256 of the database, without the hash at its end
+ * @param size the file size in bytes, including the hash
+ * @param sha256 the hash of the database part
  */
 public record SnapshotFile(Path file, long size, String sha256) {
     private static final int HASH = 32;
     private static final int SECTOR = 512;
 
     /**
-     * Reads all of a file and checks what it says about itself: its size, the hash at its end, and
-     * the two pages in which the database keeps its root and its extent.
+     * Verifies a snapshot's size, trailing hash and meta pages, reading the whole file.
      *
-     * @throws Failure of kind FAILED that says what is wrong with it
+     * @throws Failure of kind FAILED if the file is corrupt
      */
     public static SnapshotFile verified(Path file) throws Failure {
         try {
@@ -34,7 +33,9 @@ public record SnapshotFile(Path file, long size, String sha256) {
             if (size % SECTOR != HASH || size < SECTOR) {
                 throw broken(
                         file,
-                        "its size of " + size + " bytes is not that of a database and its hash");
+                        "its size of "
+                                + size
+                                + " bytes does not fit a database followed by a hash");
             }
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             byte[] trailer = new byte[HASH];
@@ -52,7 +53,7 @@ public record SnapshotFile(Path file, long size, String sha256) {
                 in.readFully(trailer);
                 byte[] hash = digest.digest();
                 if (!MessageDigest.isEqual(hash, trailer)) {
-                    throw broken(file, "its content does not have the hash at its end");
+                    throw broken(file, "its content does not match its trailing hash");
                 }
                 var _ = BoltTree.open(source(in), size - HASH);
             }
@@ -86,9 +87,9 @@ public record SnapshotFile(Path file, long size, String sha256) {
     }
 
     /**
-     * Reads what the database holds.
+     * Reads the cluster metadata from the database.
      *
-     * @throws Failure of kind FAILED where the file does not open as a database
+     * @throws Failure of kind FAILED if the file is not a valid database
      */
     public BackendSummary backend() throws Failure {
         try (var in = new RandomAccessFile(file.toFile(), "r")) {
@@ -108,11 +109,11 @@ public record SnapshotFile(Path file, long size, String sha256) {
     }
 
     private static Failure notDatabase(Path file, Exception cause) {
-        return broken(file, "it does not open as a database: " + cause.getMessage());
+        return broken(file, "it is not a valid database: " + cause.getMessage());
     }
 
     private static Failure broken(Path file, String why) {
-        return Failure.of(Failure.Kind.FAILED, "the snapshot " + file + " is not whole")
+        return Failure.of(Failure.Kind.FAILED, "the snapshot " + file + " is corrupt")
                 .why(why)
                 .help("take another one");
     }

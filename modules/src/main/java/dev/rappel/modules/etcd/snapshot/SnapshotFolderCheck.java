@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Whether a snapshot can be kept in a folder, as far as that can be told without writing there. */
+/** Checks, without writing, whether a snapshot can be saved in a directory. */
 final class SnapshotFolderCheck {
     private static final long KILOBYTE = 1_000;
     private static final long MEGABYTE = 1_000_000;
@@ -13,34 +13,36 @@ final class SnapshotFolderCheck {
     private SnapshotFolderCheck() {}
 
     /**
-     * @param size of the database, in bytes
-     * @return why it cannot
+     * Returns the reason why the snapshot cannot be saved, if any.
+     *
+     * @param size the database size in bytes
      */
-    static Optional<String> trouble(Path folder, long size) {
-        Path there = folder.toAbsolutePath().normalize();
-        while (!Files.exists(there) && there.getParent() != null) {
-            there = there.getParent();
+    static Optional<String> trouble(Path directory, long size) {
+        Path existing = directory.toAbsolutePath().normalize();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
         }
-        if (!Files.isDirectory(there)) {
+        if (!Files.isDirectory(existing)) {
             return Optional.of(
-                    "snapshots cannot be kept in " + folder + ": " + there + " is a file");
-        } else if (!Files.isWritable(there)) {
+                    "cannot save snapshots in " + directory + ": " + existing + " is a file");
+        } else if (!Files.isWritable(existing)) {
             return Optional.of(
-                    "snapshots cannot be kept in " + folder + ": " + there + " cannot be written");
+                    "cannot save snapshots in " + directory + ": " + existing + " is not writable");
         }
         try {
-            long room = Files.getFileStore(there).getUsableSpace();
-            return room >= size
+            long freeBytes = Files.getFileStore(existing).getUsableSpace();
+            return freeBytes >= size
                     ? Optional.empty()
                     : Optional.of(
-                            "a snapshot has "
+                            "the snapshot needs "
                                     + rounded(size)
-                                    + ", and "
-                                    + there
-                                    + " has room for "
-                                    + rounded(room));
+                                    + ", but "
+                                    + existing
+                                    + " has only "
+                                    + rounded(freeBytes)
+                                    + " free");
         } catch (IOException e) {
-            return Optional.of("cannot find out whether there is room in " + there + ": " + e);
+            return Optional.of("cannot determine the free space in " + existing + ": " + e);
         }
     }
 

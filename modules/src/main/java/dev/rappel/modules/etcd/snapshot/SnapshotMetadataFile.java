@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The JSON beside a snapshot: what it is of, and how to restore it.
+ * The JSON file next to a snapshot that describes its origin and how to restore it.
  *
- * @param snapshot the file that it is about
+ * @param snapshot the snapshot file
  */
 record SnapshotMetadataFile(Path snapshot) {
     Path file() {
@@ -63,27 +63,27 @@ record SnapshotMetadataFile(Path snapshot) {
                         .writeValueAsBytes(tree));
     }
 
-    /** The cluster's version when it was taken; empty where nobody can tell any more. */
+    /** Returns the cluster version at the time of the snapshot; empty if unknown. */
     String clusterVersion() {
         return read().path("cluster_version").asText();
     }
 
-    /** The version of the member that it was taken from; empty where nobody can tell any more. */
+    /** Returns the version of the member that the snapshot was taken from; empty if unknown. */
     String serverVersion() {
         return read().path("server_version").asText();
     }
 
-    /** The SHA-256 of the database that it describes; empty likewise. */
+    /** Returns the SHA-256 of the database; empty if unknown. */
     String sha256() {
         return read().path("sha256").asText();
     }
 
-    /** The id of the cluster that it was taken from; empty likewise. */
+    /** Returns the cluster ID; empty if unknown. */
     Optional<String> cluster() {
         return Optional.of(read().path("cluster").asText()).filter(id -> !id.isEmpty());
     }
 
-    /** The time at which it was taken; empty likewise. */
+    /** Returns when the snapshot was taken; empty if unknown. */
     Optional<Instant> time() {
         try {
             return Optional.of(Instant.parse(read().path("time").asText()));
@@ -92,7 +92,7 @@ record SnapshotMetadataFile(Path snapshot) {
         }
     }
 
-    /** The revision that it holds at least; 0 where nobody can tell any more. */
+    /** Returns a lower bound for the snapshot's revision; 0 if unknown. */
     long revision() {
         return read().path("revision").asLong();
     }

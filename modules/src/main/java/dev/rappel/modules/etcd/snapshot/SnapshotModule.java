@@ -20,13 +20,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes a snapshot of the cluster and keeps it, verified, on the machine that runs rappel. */
+/** Takes a snapshot of the cluster, verifies it and saves it on the machine that runs rappel. */
 public final class SnapshotModule implements Module<SnapshotArguments, SnapshotModule.State> {
     /**
-     * The snapshot of this run; empty before it was taken.
+     * The state of this run's snapshot.
      *
-     * @param trouble what is wrong with it now; empty when it is whole
-     * @param noPlace why it cannot be kept where it shall be; only looked at before it is taken
+     * @param taken the snapshot's result fields; empty until it is taken
+     * @param trouble why it fails verification, if it does
+     * @param noPlace why it cannot be saved in the directory; checked only before it is taken
      */
     public record State(
             Optional<Value.Fields> taken, Optional<String> trouble, Optional<String> noPlace) {}
@@ -36,10 +37,10 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                             "etcd.snapshot",
                             SnapshotArguments.class,
                             """
-                            A snapshot of the cluster, taken in this run from the member of the task's host, or \
-                            from another where that one is a learner, is on the machine that runs rappel: readable by its user only, its hash and its pages \
-                            checked, with a JSON beside it that tells what it is of and how to restore it. Where the members \
-                            do not hold the same data none is taken.\
+                            Takes a snapshot from the member on the task's host, or from a voter if that member \
+                            is a learner, and saves it on the machine that runs rappel, readable only by the \
+                            current user. Its hash and pages are verified, and a JSON file next to it records \
+                            its origin and how to restore it. No snapshot is taken if the members' data differs.\
                             """,
                             """
                             - name: Take a snapshot
@@ -51,15 +52,20 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                               register: backup
                             """)
                     .results(
-                            new DeclaredOutput("path", ValueType.Simple.TEXT, "The file."),
                             new DeclaredOutput(
-                                    "sha256", ValueType.Simple.TEXT, "Of the database in it."),
+                                    "path",
+                                    ValueType.Simple.TEXT,
+                                    "The path of the snapshot file."),
                             new DeclaredOutput(
-                                    "size", ValueType.Simple.WHOLE, "Of the file, in bytes."),
+                                    "sha256",
+                                    ValueType.Simple.TEXT,
+                                    "The SHA-256 of the database in the file."),
+                            new DeclaredOutput(
+                                    "size", ValueType.Simple.WHOLE, "The file size in bytes."),
                             new DeclaredOutput(
                                     "revision",
                                     ValueType.Simple.WHOLE,
-                                    "The revision of the data that it holds at least."));
+                                    "The snapshot contains all writes up to this revision."));
 
     @Override
     public ModuleSpec<SnapshotArguments> spec() {
@@ -84,7 +90,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                         SnapshotFile.verified(file).sha256().equals(text(taken.get(), "sha256"));
                 return new State(
                         taken,
-                        same ? Optional.empty() : Optional.of("it has changed since"),
+                        same ? Optional.empty() : Optional.of("it has changed since it was taken"),
                         Optional.empty());
             } catch (Failure e) {
                 return new State(taken, Optional.of(e.why()), Optional.empty());
@@ -92,7 +98,9 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
         });
     }
 
-    /** The size of the database; whether its member answers is for others to say. */
+    /**
+     * Returns the database size, or 0 if the member does not respond, which other checks report.
+     */
     private static long size(HostAccess host, ModuleCall<SnapshotArguments> call)
             throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
@@ -111,10 +119,10 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
         if (state.noPlace.isPresent()) {
             return new Change.Blocked<>(
                     state.noPlace.get(),
-                    "name another one as the task's `folder`; the playbooks that come with Rappel take it from -e etcd_backups=…");
+                    "set the task's `folder` to another directory; with the bundled playbooks, use -e etcd_backups=…");
         } else if (state.trouble.isPresent()) {
             return new Change.Blocked<>(
-                    "the snapshot is not whole: " + state.trouble.get(), "take another one");
+                    "the snapshot is corrupt: " + state.trouble.get(), "take another one");
         } else if (state.taken.isPresent()) {
             return new Change.None<>();
         }
@@ -125,9 +133,9 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                                 call.args().folder() + "/",
                                 "a verified snapshot"
                                         + (call.args().keep() > 0
-                                                ? ", the newest "
+                                                ? ", keeping the newest "
                                                         + call.args().keep()
-                                                        + " of this cluster at this version are kept"
+                                                        + " of this cluster and version"
                                                 : ""))),
                 state,
                 Set.of("path", "sha256", "size", "revision"));
@@ -147,7 +155,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
 
     @Override
     public Undo undo(State before, ModuleCall<SnapshotArguments> call, Change.Some<State> change) {
-        return new Undo.Nothing(); // a snapshot is worth more, not less, when the rest went wrong
+        return new Undo.Nothing(); // keep the snapshot: it is most valuable after a failure
     }
 
     @Override

@@ -15,14 +15,15 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Opens the snapshots that one command restores from, each once. A gzip file is decompressed into a
- * private file that is deleted when the command exits, so hosts need no gzip. Thread-safe.
+ * Opens the snapshots that a command restores from, and caches the results. A gzip file is
+ * decompressed into a private file that is deleted when the command exits, so hosts need no gzip.
+ * Thread-safe.
  */
 public final class SnapshotReader {
     private static final String GZIP_MAGIC = "1f8b";
     private static final int MAGIC_LENGTH = 4;
 
-    /** The commands for the formats that are recognized but not read, by their magic numbers. */
+    /** Decompression commands for recognized but unsupported formats, by magic number. */
     private static final Map<String, String> DECOMPRESSORS =
             Map.of(
                     "28b52ffd",
@@ -40,16 +41,18 @@ public final class SnapshotReader {
     private final Map<FileContent.Local, SnapshotSummary> opened = new HashMap<>();
 
     /**
-     * @param directory for decompressed copies; created when needed
+     * Creates a reader.
+     *
+     * @param directory where decompressed copies are stored; created when needed
      */
     public SnapshotReader(Path directory) {
         this.directory = directory;
     }
 
     /**
-     * Verifies a snapshot or a copy of a member's database, and reads it.
+     * Verifies and reads a snapshot or a copy of a member's database.
      *
-     * @throws Failure of kind FAILED that says what is wrong with it
+     * @throws Failure of kind FAILED if the file is unreadable or corrupt
      */
     public synchronized SnapshotSummary open(FileContent.Local file) throws Failure {
         SnapshotSummary summary = opened.get(file);
@@ -73,7 +76,7 @@ public final class SnapshotReader {
         for (Map.Entry<String, String> format : DECOMPRESSORS.entrySet()) {
             if (magic.startsWith(format.getKey())) {
                 throw Failure.of(Failure.Kind.FAILED, "cannot read the snapshot " + file.file())
-                        .why("it is compressed, and not with gzip")
+                        .why("it is compressed in a format other than gzip")
                         .help("decompress it first, with " + format.getValue());
             }
         }
@@ -97,7 +100,7 @@ public final class SnapshotReader {
         return new FileContent.Local(copy, Sha256.of(copy), Files.size(copy));
     }
 
-    /** Deletes the copies of commands that were killed. */
+    /** Deletes copies left behind by killed commands. */
     private void deleteAbandonedCopies() throws IOException {
         try (DirectoryStream<Path> copies = Files.newDirectoryStream(directory)) {
             for (Path copy : copies) {

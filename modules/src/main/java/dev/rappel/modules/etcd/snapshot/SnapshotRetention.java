@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Deletes old snapshots of a cluster. Those that were taken while it was at another version stay: a
- * run that is repeated on the way down must not push out the data of before.
+ * Deletes a cluster's old snapshots. Snapshots of other cluster versions are kept, so that
+ * rerunning a downgrade cannot evict the snapshot taken before it.
  */
 final class SnapshotRetention {
     /**
-     * The newest first: by what it holds, for the clock that names the files may have been set
-     * back. A cluster that nobody writes to keeps its revision; there the name decides.
+     * Orders by revision, because the clock that names the files may have been set back. The name
+     * breaks ties, as on an idle cluster.
      */
     private static final Comparator<Path> NEWEST_FIRST =
             Comparator.comparingLong((Path f) -> new SnapshotMetadataFile(f).revision())
@@ -24,9 +24,11 @@ final class SnapshotRetention {
     private SnapshotRetention() {}
 
     /**
-     * @param taken the one that this run has taken, which stays in any case
-     * @param stem how the names of this cluster's snapshots begin
-     * @param keep how many stay, {@code taken} among them; 0 for all
+     * Deletes all but the newest snapshots.
+     *
+     * @param taken this run's snapshot, which is always kept
+     * @param stem the file name prefix of this cluster's snapshots
+     * @param keep how many to keep, including {@code taken}; 0 keeps all
      */
     static void apply(Path taken, String stem, int keep) throws IOException {
         if (keep <= 0) {

@@ -10,15 +10,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The state of a cluster that a snapshot holds.
+ * A verified snapshot and its metadata.
  *
  * @param content the uncompressed file, which is sent to the hosts
  * @param hasHash false for a copy of a member's database file
- * @param sha256 of the database
- * @param revision the newest one
- * @param time when it was taken, as its metadata file says; without one, when the file was written
- * @param minor of the member that it was taken from; empty without a metadata file
- * @param cluster the id of the cluster that it was taken from; empty without a metadata file
+ * @param sha256 the hash of the database
+ * @param revision the latest revision
+ * @param time when it was taken according to its metadata file, or else the file's modification
+ *     time
+ * @param minor the version of the member that it was taken from; empty without a metadata file
+ * @param cluster the ID of the cluster that it was taken from; empty without a metadata file
  */
 public record SnapshotSummary(
         FileContent.Local content,
@@ -30,10 +31,10 @@ public record SnapshotSummary(
         Optional<String> cluster,
         BackendSummary backend) {
     /**
-     * Verifies a snapshot and reads it.
+     * Verifies and reads a snapshot.
      *
      * @param given the file that the user named
-     * @param content the same, or its decompressed copy
+     * @param content that file, or its decompressed copy
      */
     static SnapshotSummary of(Path given, FileContent.Local content) throws Failure, IOException {
         SnapshotMetadataFile metadata = new SnapshotMetadataFile(given);
@@ -41,7 +42,7 @@ public record SnapshotSummary(
             metadata =
                     new SnapshotMetadataFile(Path.of(given.toString().replaceFirst("\\.gz$", "")));
         }
-        // What Rappel took has a hash; without one it is truncated.
+        // A snapshot that Rappel took always ends with a hash, so one without it is truncated.
         SnapshotFile file =
                 metadata.sha256().isEmpty()
                         ? SnapshotFile.verifiedOrDatabase(content.file())

@@ -1,7 +1,7 @@
 /**
- * Snapshots of a cluster, kept on the machine that runs rappel and proved to be whole.
+ * Takes, verifies and stores cluster snapshots on the machine that runs rappel.
  *
- * <p>Must not know how members are reached: the room {@code cluster} does that.
+ * <p>Connecting to members is left to the {@code cluster} package.
  */
 @NullMarked
 package dev.rappel.modules.etcd.snapshot;

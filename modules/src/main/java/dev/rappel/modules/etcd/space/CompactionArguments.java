@@ -11,12 +11,11 @@ import java.time.Duration;
 /** Arguments of {@code etcd.compaction}. */
 public record CompactionArguments(
         @Doc(
-                        "How many revisions before the newest one stay readable. A watcher that is further"
-                                + " behind must start over.")
+                        "How many revisions to keep before the latest one. A watcher that is further behind must resynchronize.")
                 @DefaultValue("0")
                 @ExampleValue("10000")
                 long keep,
-        @Doc("How long it may take: a second for some 50,000 revisions.")
+        @Doc("The timeout for the compaction, which takes about a second per 50,000 revisions.")
                 @DefaultFromVariable(DefragArguments.TIMEOUT)
                 @DefaultValue("10m")
                 @ExampleValue("30m")
@@ -24,7 +23,7 @@ public record CompactionArguments(
         @FlattenedRecord MemberAccess access) {
     public CompactionArguments {
         if (keep < 0) {
-            throw new IllegalArgumentException("`keep` is less than nothing");
+            throw new IllegalArgumentException("`keep` must not be negative");
         }
     }
 }

@@ -24,8 +24,10 @@ import java.util.Set;
 /** Compacts the history of the cluster. */
 public final class CompactionModule implements Module<CompactionArguments, CompactionModule.State> {
     /**
-     * @param revision the newest one
-     * @param done whether nothing older than wanted can be read
+     * The state of the history.
+     *
+     * @param revision the latest revision
+     * @param done whether the history is already compacted as far as requested
      */
     public record State(long revision, boolean done) {}
 
@@ -34,12 +36,13 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                             "etcd.compaction",
                             CompactionArguments.class,
                             """
-                            Only the newest revisions of the data can be read; older ones are given up, on all \
-                            members. The space that they took is unused afterwards, and `etcd.defrag` gives it \
-                            back to the disk. Says how much of the data was history, and how much are keys.\
+                            Compacts the history on all members, keeping only the latest \
+                            revisions. The freed space stays in the database file until \
+                            `etcd.defrag` releases it. Reports how much of the data was history \
+                            and how much is current keys.\
                             """,
                             """
-                            - name: Give up old revisions
+                            - name: Compact the history
                               etcd.compaction:
                                 keep: 10000
                               become: true
@@ -47,7 +50,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "revision", ValueType.Simple.WHOLE, "The newest revision."));
+                                    "revision", ValueType.Simple.WHOLE, "The latest revision."));
 
     @Override
     public ModuleSpec<CompactionArguments> spec() {
@@ -75,7 +78,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
 
     @Override
     public Change<State> diff(State state, ModuleCall<CompactionArguments> call) {
-        // Clients write on meanwhile: once is enough.
+        // Compact only once per run, because clients keep adding revisions.
         return state.done || call.done().isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(
@@ -84,8 +87,8 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                                         Act.Kind.CHANGE,
                                         "history",
                                         call.args().keep() == 0
-                                                ? "given up but for the newest revision"
-                                                : "given up but for the newest "
+                                                ? "compact, keeping only the latest revision"
+                                                : "compact, keeping the latest "
                                                         + QuantityText.count(
                                                                 call.args().keep() + 1,
                                                                 "revision"))),

@@ -25,7 +25,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
     /** etcd's default for max-request-bytes. */
     private static final long MAX_REQUEST_BYTES = 3 << 19;
 
-    /** Queries all members; leaves out those that do not answer or have no quota. */
+    /** Queries all members, omitting those that do not respond or have no quota. */
     static List<DatabaseUsage> ofCluster(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         return Parallel.all(host.partitionHosts(), member -> query(member, connections)).stream()
@@ -42,7 +42,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
         }
     }
 
-    /** Takes the quota from the metrics, because the status has it only from 3.6 on. */
+    /** Takes the quota from the metrics, because the status includes it only since 3.6. */
     static Optional<DatabaseUsage> of(String host, MemberStatus status, String metrics) {
         long quota = gauge(metrics, "etcd_server_quota_backend_bytes");
         long compacted = Math.max(1, gauge(metrics, "etcd_debugging_mvcc_compact_revision"));
@@ -82,7 +82,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
     }
 
     String describe() {
-        return "the database file of %s%s has %s, %d%% of its quota of %s"
+        return "the database file of %s%s is %s, %d%% of its quota of %s"
                 .formatted(
                         status.learner() ? "the learner " : "",
                         host,

@@ -13,24 +13,24 @@ import java.time.Duration;
 /** Arguments of {@code etcd.defrag}. */
 public record DefragArguments(
         @Doc(
-                        "How much of the file must be unused; with less there is nothing to gain."
-                                + " It does not matter during a NOSPACE alarm, nor for a file at 70% of its quota of which a quarter is unused.")
+                        "The minimum unused space that makes defragmenting worthwhile. Ignored during a NOSPACE alarm, and for a file that has reached 70% of its quota and is at least a quarter unused.")
                 @DefaultFromVariable("etcd_defrag_gain")
                 @DefaultValue("100MB")
                 @ExampleValue("1GB")
                 DataSize gain,
         @Doc(
-                        "Whether to defragment however little is unused; for a plan in which a compaction comes first.")
+                        "Whether to defragment regardless of the unused space. Useful when a compaction runs earlier in the same plan.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean always,
-        @Doc("How long it may take: some seconds for each gigabyte, more from a slow disk.")
+        @Doc(
+                        "The timeout for defragmenting, which takes a few seconds per gigabyte, longer on a slow disk.")
                 @DefaultFromVariable(TIMEOUT)
                 @DefaultValue("10m")
                 @ExampleValue("30m")
                 Duration timeout,
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
-    /** The variable for how long it takes to make room, which depends on the data. */
+    /** The variable that sets the timeout for both compaction and defragmentation. */
     static final String TIMEOUT = "etcd_defrag_timeout";
 }

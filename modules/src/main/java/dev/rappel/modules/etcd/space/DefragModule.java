@@ -35,13 +35,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Defragments the database of a member where enough space is unused. */
+/** Defragments a member's database if enough of it is unused. */
 public final class DefragModule implements Module<DefragArguments, DefragModule.State> {
     /**
-     * The file as the member tells of it.
+     * The state of the member's database file.
      *
-     * @param due whether it is to be written anew
-     * @param free bytes on its disk, where they matter and can be told
+     * @param due whether it needs defragmenting
+     * @param free the free disk space in bytes; empty if unknown or not needed
      */
     public record State(long size, long unused, boolean due, OptionalLong free) {}
 
@@ -50,41 +50,43 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                             "etcd.defrag",
                             DefragArguments.class,
                             """
-                            The member's database file has little unused space. Where it has more, the member \
-                            writes the file anew and gives the space back to the disk. It answers nobody \
-                            meanwhile, so the cluster is asked first whether it can spare the member, and a \
-                            leader hands leadership over. Deleted keys and old revisions are only unused once \
-                            the history is compacted: see `etcd.compaction`.\
+                            Defragments the member's database if enough of it is unused, \
+                            returning the space to the file system. The member serves no \
+                            requests meanwhile, so the quorum is checked first and a leader \
+                            transfers leadership. Deleted keys and old revisions count as unused \
+                            only after the history is compacted: see `etcd.compaction`.\
                             """,
                             """
-                            - name: Give unused space back to the disk
+                            - name: Defragment the database
                               etcd.defrag:
                                 gain: 500MB
                               become: true
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "size", ValueType.Simple.WHOLE, "Bytes of the file."),
+                                    "size",
+                                    ValueType.Simple.WHOLE,
+                                    "The size of the database file in bytes."),
                             new DeclaredOutput(
                                     "unused",
                                     ValueType.Simple.WHOLE,
-                                    "Bytes of it that hold nothing."));
+                                    "The unused bytes in the database file."));
 
     /**
-     * The new file replaces the old one by a rename that etcd does not make durable before 3.5.37
-     * (etcd-io/etcd, server/storage/backend/backend.go): a power cut could bring the old one back.
+     * Before 3.5.37 etcd does not sync the rename that replaces the old file
+     * (server/storage/backend/backend.go), so a power failure could bring the old file back.
      */
     private static final String SYNC = "sync -f \"$1/member/snap\" 2>/dev/null || sync";
 
     private static final String FREE =
             "df -Pk -- \"$1/member/snap\" 2>/dev/null | { read -r _; read -r _ _ _ free _; echo \"$free\"; }";
 
-    /** The next file of etcd's log, which it makes in full while the database is written. */
-    private static final long LOG = 64 << 20;
+    /** The size of the next WAL segment, which etcd may preallocate during defragmentation. */
+    private static final long WAL_SEGMENT_BYTES = 64 << 20;
 
     private static final long KIB = 1024;
 
-    private static final Duration SYNC_TIME = Duration.ofMinutes(5);
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(5);
 
     @Override
     public ModuleSpec<DefragArguments> spec() {
@@ -102,7 +104,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
                 MemberStatus status = rpc.status();
                 long unused = Math.max(0, status.dbSize() - status.dbInUse());
-                // A learner neither tells alarms nor writes its file anew when asked to.
+                // A learner rejects both alarm and defragment requests.
                 boolean due =
                         !status.learner()
                                 && (call.args().always()
@@ -123,10 +125,10 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     private static OptionalLong free(HostAccess host, MemberAccessByHost connections)
             throws InterruptedException {
         try {
-            String folder = MemberConnector.dataDir(host, connections);
-            String told = host.run(ScriptFactory.reading(FREE, folder)).out().strip();
-            return told.matches("[0-9]+")
-                    ? OptionalLong.of(Long.parseLong(told) * KIB)
+            String dataDir = MemberConnector.dataDir(host, connections);
+            String output = host.run(ScriptFactory.reading(FREE, dataDir)).out().strip();
+            return output.matches("[0-9]+")
+                    ? OptionalLong.of(Long.parseLong(output) * KIB)
                     : OptionalLong.empty();
         } catch (Failure unknown) {
             return OptionalLong.empty();
@@ -135,26 +137,26 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
 
     @Override
     public Change<State> diff(State state, ModuleCall<DefragArguments> call) {
-        // Done once is enough: clients write on meanwhile.
+        // Defragment only once per run, because clients keep writing.
         if (call.done().isPresent() || !state.due) {
             return new Change.None<>();
         }
-        // A member that cannot write its log any more ends (server/etcdserver/raft.go).
-        long needed = state.size - state.unused + LOG;
+        // A member that cannot write its WAL exits (server/etcdserver/raft.go).
+        long needed = state.size - state.unused + WAL_SEGMENT_BYTES;
         if (state.free.orElse(needed) < needed) {
             return new Change.Blocked<>(
-                    "the new file is written beside the old one: %s are needed on the member's disk, and %s are free"
+                    "defragmenting writes a second copy of the database: it needs %s on the member's disk, but only %s is free"
                             .formatted(
                                     QuantityText.size(needed),
                                     QuantityText.size(state.free.orElseThrow())),
-                    "make room there, or compact the history first",
+                    "free up disk space, or compact the history first",
                     Change.Lifted.BY_ACTS);
         }
         Act act =
                 new Act(
                                 Act.Kind.INTERRUPT,
                                 "database",
-                                "written anew without its unused space",
+                                "defragment",
                                 Optional.empty(),
                                 true,
                                 List.of())
@@ -181,9 +183,9 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
             var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
             return ModuleCall.nothing();
         }
-        String folder = MemberConnector.dataDir(host, connections);
-        Step sync = new Step.Run(Script.of(SYNC, SYNC_TIME, new Value.Text(folder)));
-        // The less is left to be written, the shorter the member is away.
+        String dataDir = MemberConnector.dataDir(host, connections);
+        Step sync = new Step.Run(Script.of(SYNC, SYNC_TIMEOUT, new Value.Text(dataDir)));
+        // Flushing dirty pages first shortens the time that the member is unavailable.
         StepRunner.run(host, "the database was not defragmented", List.of(sync));
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             long before = rpc.status().dbSize();
@@ -194,7 +196,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
             }
             StepRunner.run(
                     host,
-                    "the new database is in use, and may not survive a power cut yet",
+                    "the defragmented database is in use, but may not survive a power failure yet",
                     List.of(sync));
             host.reportProgress(
                     "%s → %s"
@@ -205,7 +207,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
         return ModuleCall.nothing();
     }
 
-    /** Nothing: the data is the same before and after. */
+    /** There is nothing to undo, because defragmenting does not change the data. */
     @Override
     public Undo undo(State before, ModuleCall<DefragArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();

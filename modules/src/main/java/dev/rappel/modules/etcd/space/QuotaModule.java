@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Reports database files that are close to their quota, and what frees the space. */
+/** Reports database files that are close to their quota, and how to free space. */
 public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaModule.State> {
     /** The members whose file is close to its quota. */
     public record State(List<DatabaseUsage> nearQuota) {
@@ -29,9 +29,10 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
                             "etcd.quota",
                             QuotaArguments.class,
                             """
-                            Reports the members whose database file has reached 70% of its quota, and what frees \
-                            the space. At the quota, one member stops writes for the whole cluster. It changes \
-                            nothing and stops nothing.\
+                            Reports the members whose database file has reached 70% of its \
+                            quota, and how to free space. One member at its quota stops writes \
+                            for the whole cluster. This task changes nothing and never blocks \
+                            the run.\
                             """,
                             """
                             - name: Compare the databases with their quota
@@ -48,7 +49,7 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
                             new DeclaredOutput(
                                     "learners",
                                     ValueType.Simple.TEXT,
-                                    "The same for learners, which cannot be defragmented."));
+                                    "Warnings about learners that are close to their quota. Learners cannot be defragmented."));
 
     @Override
     public ModuleSpec<QuotaArguments> spec() {

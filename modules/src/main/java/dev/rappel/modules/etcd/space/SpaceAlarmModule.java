@@ -20,11 +20,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Ends the space alarm, so that the cluster takes writes again. */
+/** Disarms the NOSPACE alarm, so that the cluster accepts writes again. */
 public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, SpaceAlarmModule.State> {
-    /**
-     * @param alarms those for space
-     */
+    /** The cluster's active NOSPACE alarms. */
     public record State(List<MemberAlarm> alarms) {
         public State {
             alarms = List.copyOf(alarms);
@@ -36,14 +34,15 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
                     "etcd.space_alarm",
                     SpaceAlarmArguments.class,
                     """
-                    No alarm for space (NOSPACE) is on, so the cluster takes writes. etcd raises it when the \
-                    database reaches its quota, and never ends it by itself: make room first, with \
-                    `etcd.compaction` and `etcd.defrag`, or raise `quota-backend-bytes`. Where there is still no \
-                    room the alarm comes back at once, and the task fails. It also fails while a learner's \
-                    file is at its quota, because a learner cannot be defragmented.\
+                    Disarms the NOSPACE alarm, so that the cluster accepts writes again. etcd \
+                    raises it when the database reaches its quota and never clears it. Free \
+                    space first with `etcd.compaction` and `etcd.defrag`, or raise \
+                    `quota-backend-bytes`; otherwise the alarm returns immediately and the task \
+                    fails. It also fails while a learner's file is at its quota, because a \
+                    learner cannot be defragmented.\
                     """,
                     """
-                    - name: Take writes again
+                    - name: Disarm the NOSPACE alarm
                       etcd.space_alarm:
                       become: true
                       run_once: true
@@ -105,18 +104,23 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
                                         .collect(Collectors.joining("\n")));
             }
             if (isFull(rpc)) {
-                throw Failure.of(Failure.Kind.FAILED, "the space alarm was raised again at once")
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "the NOSPACE alarm was raised again immediately")
                         .why(
-                                "the database has "
+                                "the database is "
                                         + QuantityText.size(rpc.status().dbSize())
                                         + ", which is at the quota")
-                        .help("delete keys that nobody needs, or raise quota-backend-bytes");
+                        .help("delete unneeded keys, or raise quota-backend-bytes");
             }
         }
         return ModuleCall.nothing();
     }
 
-    /** The quota is looked at with the next write, such as a lease (etcd's api/v3rpc/quota.go). */
+    /**
+     * Grants a lease to trigger the quota check, which etcd runs only on writes
+     * (api/v3rpc/quota.go).
+     */
     private static boolean isFull(EtcdClient rpc) throws Failure, InterruptedException {
         try {
             rpc.nudge();

@@ -1,8 +1,7 @@
 /**
- * The space that a cluster's data takes: its history, the unused part of its files, and the alarm
- * when there is no more.
+ * Manages database space: compaction, defragmentation, the quota and the NOSPACE alarm.
  *
- * <p>Must not know how members are reached: the room {@code cluster} does that.
+ * <p>Connecting to members is left to the {@code cluster} package.
  */
 @NullMarked
 package dev.rappel.modules.etcd.space;

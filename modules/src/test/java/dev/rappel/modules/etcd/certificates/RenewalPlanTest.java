@@ -122,24 +122,24 @@ final class RenewalPlanTest {
         give("a", a);
         Files.writeString(
                 folder.resolve("ca.pem"), trusted.substring(trusted.lastIndexOf("-----BEGIN")));
-        assertThat(problems(true)).contains("still signed by the old authority");
+        assertThat(problems(true)).contains("still signed by the old CA");
     }
 
     @Test
     void what_is_wrong_with_them_is_told_before_any_is_used() throws Exception {
         give("b", good(old, "b"));
         give("a", good(next, "a"));
-        assertThat(problems(false)).contains("an authority that a does not trust: CN=next");
+        assertThat(problems(false)).contains("a CA that a does not trust: CN=next");
         give("a", old.issue("a", Duration.ofDays(-1), id_kp_serverAuth, id_kp_clientAuth));
         assertThat(problems(false)).contains("expired on");
         give("a", old.issue("a", LONG, id_kp_serverAuth));
         assertThat(problems(false)).contains("not valid for clients");
         give("a", good(old, "elsewhere"));
-        assertThat(problems(false)).contains("is not for a, the address of the member");
+        assertThat(problems(false)).contains("is not valid for a, the member's address");
         give("a", new Identity(good(old, "a").certificate(), b.key()));
-        assertThat(problems(false)).contains("do not belong together");
+        assertThat(problems(false)).contains("do not match");
         Files.delete(folder.resolve("a/peer-key.pem"));
-        assertThat(problems(false)).contains("the host's present key do not belong together");
+        assertThat(problems(false)).contains("the host's current key do not match");
     }
 
     @Test
@@ -149,9 +149,9 @@ final class RenewalPlanTest {
         more = "--peer-cert-allowed-cn a,b";
         assertThat(renewal(false).problems()).isEmpty();
         more = "--peer-cert-allowed-hostname b";
-        assertThat(problems(false)).contains("is for CN=a, and a lets in only b");
+        assertThat(problems(false)).contains("is issued to CN=a, but a accepts only b");
         more = "--peer-cert-allowed-cn etcd";
-        assertThat(problems(false)).contains("is for CN=a, and a lets in only etcd");
+        assertThat(problems(false)).contains("is issued to CN=a, but a accepts only etcd");
     }
 
     @Test
@@ -187,7 +187,7 @@ final class RenewalPlanTest {
         String authority = next.certificate();
         Files.writeString(folder.resolve("ca.pem"), authority);
         give("a", good(next, "a"));
-        assertThat(problems(false)).contains("still signed by the old authority");
+        assertThat(problems(false)).contains("still signed by the old CA");
         give("b", good(next, "b"));
 
         assertThat(renewal(false).step()).isEqualTo(RenewalStep.REPLACE);

@@ -43,7 +43,7 @@ final class CancelledTest {
                         Change.Blocked.class,
                         blocked ->
                                 assertThat(blocked.why())
-                                        .contains("no quorum", "h1, h2: etcd does not run"));
+                                        .contains("without a quorum", "h1, h2: etcd does not run"));
     }
 
     @Test

@@ -49,12 +49,14 @@ final class RaftSnapshotTest {
                         blocked -> {
                             assertThat(blocked.why()).contains("the log of h1, h2", "h3 does not");
                             assertThat(blocked.help())
-                                    .startsWith("start etcd on h3 first; or go back to a later 3.7")
+                                    .startsWith(
+                                            "start etcd on h3 first; or roll back to a later 3.7")
                                     .contains("-e etcd_old_archive=", "etcd-v3.7.4");
                         });
         assertThat(change(CancelledTest.enabled(3, "3.7.1")))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        blocked -> assertThat(blocked.help()).startsWith("go back to a later 3.7"));
+                        blocked ->
+                                assertThat(blocked.help()).startsWith("roll back to a later 3.7"));
     }
 }

@@ -100,7 +100,7 @@ final class LateHandoverTest {
     @Test
     void where_it_stays_the_reason_is_etcds_own() {
         assertThatThrownBy(() -> LeadershipTransfer.goes(host, rpc, HEIR, TERM))
-                .hasMessageContaining("hand leadership over to 2")
+                .hasMessageContaining("transfer leadership to 2")
                 .hasMessageContaining("leader transfer took too long");
     }
 }

@@ -48,34 +48,34 @@ final class SnapshotFileTest {
         byte[] database = database(4, 4);
         database[20] ^= 1;
         database[PAGE + 20] ^= 1;
-        assertBroken(signed(database), "neither of its meta pages");
+        assertBroken(signed(database), "both meta pages");
     }
 
     @Test
     void a_changed_byte_is_found() throws Exception {
         byte[] file = signed(database(4, 4));
         file[3 * PAGE + 5] ^= 1;
-        assertBroken(file, "hash at its end");
+        assertBroken(file, "trailing hash");
     }
 
     @Test
     void a_changed_hash_is_found() throws Exception {
         byte[] file = signed(database(4, 4));
         file[file.length - 1] ^= 1;
-        assertBroken(file, "hash at its end");
+        assertBroken(file, "trailing hash");
     }
 
     @Test
     void one_that_ends_early_is_found() throws Exception {
         byte[] file = signed(database(4, 4));
         assertBroken(Arrays.copyOf(file, 3 * PAGE), "its size");
-        assertBroken(Arrays.copyOf(file, 3 * PAGE + 32), "hash at its end");
+        assertBroken(Arrays.copyOf(file, 3 * PAGE + 32), "trailing hash");
         assertBroken(new byte[0], "its size");
     }
 
     @Test
     void one_that_should_be_longer_is_found_though_its_hash_is_right() throws Exception {
-        assertBroken(signed(database(4, 9)), "should have 9 pages and has 4");
+        assertBroken(signed(database(4, 9)), "should have 9 pages but has 4");
     }
 
     @Test
@@ -126,7 +126,7 @@ final class SnapshotFileTest {
         SnapshotFile file = SnapshotFile.verified(write(signed(database(4, 4))));
         assertThatThrownBy(file::backend)
                 .isInstanceOfSatisfying(
-                        Failure.class, f -> assertThat(f.why()).contains("does not open"));
+                        Failure.class, f -> assertThat(f.why()).contains("not a valid database"));
     }
 
     @Test

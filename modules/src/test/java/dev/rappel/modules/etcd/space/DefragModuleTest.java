@@ -63,7 +63,7 @@ final class DefragModuleTest {
         assertThat(change(OptionalLong.of(2 * GB)))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        no -> assertThat(no.why()).contains("are needed on the member's disk"));
+                        no -> assertThat(no.why()).contains("on the member's disk"));
         assertThat(change(OptionalLong.of(4 * GB))).isInstanceOf(Change.Some.class);
         assertThat(change(OptionalLong.empty())).isInstanceOf(Change.Some.class);
     }

@@ -73,7 +73,7 @@ final class SpaceAlarmModuleTest {
                                             new LocalHost(),
                                             call,
                                             Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", "off")))
-                    .hasMessageContaining("the space alarm was raised again")
+                    .hasMessageContaining("the NOSPACE alarm was raised again")
                     .hasMessageContaining("2 GB");
         } finally {
             server.shutdownNow();
