@@ -32,16 +32,14 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Turns tasks into calls of modules: everything that is worked out before a host is asked. Safe for
  * many threads.
  */
 public final class CallResolver {
-    /** The element of a loop that a turn is for. */
-    static final String ITEM = "item";
 
     private static final String ROOT = "root";
 
@@ -191,86 +189,30 @@ public final class CallResolver {
      * @param seen what is known on the host from earlier tasks
      */
     public List<Turn> turns(Play play, Task task, Host host, NameBindings seen) {
-        if (task.loop().isEmpty()) {
-            return List.of(now -> turn(play, task, host, 0, now));
-        }
-        NameBindings names = play.names().bindings(host, task.vars(), seen);
-        return switch (TemplatedValueEvaluator.evaluate(task.loop().get(), names)) {
+        Function<NameBindings, TaskEvaluation> with =
+                now -> new TaskEvaluation(play, task, host, now);
+        Function<CallResolution, List<Turn>> unlessSkipped =
+                reason ->
+                        List.of(now -> with.apply(now).withUnknownItem().skipped().orElse(reason));
+        return switch (with.apply(seen).loop().orElse(null)) {
+            case null -> List.of(now -> turn(play, task, host, 0, now));
             case EvaluationResult.Known(Value value) -> {
-                List<Value> items = elements(value);
+                List<Value> items = TaskEvaluation.elements(value);
                 yield IntStream.range(0, items.size())
-                        .<Turn>mapToObj(
-                                i -> now -> turn(play, task, host, i, now.with(ITEM, items.get(i))))
+                        .<Turn>mapToObj(i ->
+                                now ->
+                                        turn(
+                                                play,
+                                                task,
+                                                host,
+                                                i,
+                                                now.with(TaskEvaluation.ITEM, items.get(i))))
                         .toList();
             }
-            case EvaluationResult.Unknown(var unknown) ->
-                    List.of(now ->
-                            skipped(play, task, host, withoutItem(now))
-                                    .orElseGet(() -> new CallResolution.Later(unknown)));
-            case EvaluationResult.Failed(var diagnostic) ->
-                    List.of(now ->
-                            skipped(play, task, host, withoutItem(now))
-                                    .orElseGet(() -> new CallResolution.Wrong(diagnostic)));
-        };
-    }
-
-    private static NameBindings withoutItem(NameBindings now) {
-        return now.withUnknown(Set.of(ITEM));
-    }
-
-    /** Whether some condition rules a turn out, though others may not be known. */
-    private static Optional<CallResolution> skipped(
-            Play play, Task task, Host host, NameBindings now) {
-        NameBindings names = play.names().bindings(host, task.vars(), now);
-        return Stream.concat(
-                        IncludeConditionEvaluator.hindrance(play, task, host, now).stream(),
-                        task.when().stream()
-                                .flatMap(c ->
-                                        ConditionEvaluator.hindrance(List.of(c), names).stream()))
-                .filter(CallResolution.Skipped.class::isInstance)
-                .findFirst();
-    }
-
-    /**
-     * The names of the hosts on which a delegated task is done for a host, one for each turn that
-     * no condition rules out.
-     */
-    static List<EvaluationResult> delegates(Play play, Task task, Host host, NameBindings seen) {
-        List<NameBindings> turns = List.of(seen);
-        if (task.loop().isPresent()) {
-            NameBindings names = play.names().bindings(host, task.vars(), seen);
-            turns =
-                    TemplatedValueEvaluator.evaluate(task.loop().get(), names)
-                                    instanceof EvaluationResult.Known(Value list)
-                            ? elements(list).stream().map(item -> seen.with(ITEM, item)).toList()
-                            : List.of(withoutItem(seen));
-        }
-        return turns.stream()
-                .filter(now -> skipped(play, task, host, now).isEmpty())
-                .flatMap(now ->
-                        task.delegateTo().stream()
-                                .map(to ->
-                                        TemplatedValueEvaluator.evaluate(
-                                                to, play.names().bindings(host, task.vars(), now))))
-                .toList();
-    }
-
-    /** The elements of a task's loop on a host; empty where they are not known. */
-    public static List<Value> loop(Play play, Task task, Host host, NameBindings seen) {
-        NameBindings names = play.names().bindings(host, task.vars(), seen);
-        return task.loop().map(loop -> TemplatedValueEvaluator.evaluate(loop, names)).orElseThrow()
-                        instanceof EvaluationResult.Known(Value list)
-                ? elements(list)
-                : List.of();
-    }
-
-    /** The values that the elements of a task's loop have on a host, for a registered result. */
-    public static List<Value> elements(Value list) {
-        return switch (list) {
-            case Value.Items(var items) -> items;
-            case Value.Secret hidden ->
-                    elements(hidden.reveal()).stream().<Value>map(Value.Secret::new).toList();
-            default -> List.of(list);
+            case EvaluationResult.Unknown(var names) ->
+                    unlessSkipped.apply(new CallResolution.Later(names));
+            case EvaluationResult.Failed(var error) ->
+                    unlessSkipped.apply(new CallResolution.Wrong(error));
         };
     }
 

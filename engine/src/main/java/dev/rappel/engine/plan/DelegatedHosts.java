@@ -66,7 +66,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
             boolean all = true;
             for (Host host : Planner.doing(play, task, inventory)) {
                 List<EvaluationResult> names =
-                        CallResolver.delegates(play, task, host, told.on(host.name()));
+                        new TaskEvaluation(play, task, host, told.on(host.name())).delegates();
                 for (EvaluationResult to : names) {
                     if (!(to instanceof EvaluationResult.Known(Value.Scalar name))) {
                         all = false;

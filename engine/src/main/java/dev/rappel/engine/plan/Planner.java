@@ -188,17 +188,19 @@ public final class Planner {
             outlooks.add(
                     new TaskPlan.HostOutlook(
                             doing.get(i), own.stream().map(PlannedCallResult::outcome).toList()));
+            List<Value.Fields> results = own.stream().flatMap(t -> t.result().stream()).toList();
+            Host executor = inventory.host(doing.get(i)).orElseThrow();
             boolean kept =
-                    hosts(List.of(doing.get(i))).stream()
-                            .anyMatch(h ->
-                                    IncludeConditionEvaluator.keep(
-                                            play, task, h, world.seen(h.name())));
-            for (String host : groups.get(i)) {
-                if (!host.equals(doing.get(i))) { // that one learnt with each turn
-                    own.forEach(turn -> learn(task, host, turn));
+                    IncludeConditionEvaluator.keep(
+                            play, task, executor, world.seen(executor.name()));
+            for (Host host : hosts(groups.get(i))) {
+                if (!host.name()
+                        .equals(executor.name())) { // the executor was updated per iteration
+                    own.forEach(turn -> learn(task, host.name(), turn));
                 }
                 if (!kept) {
-                    register(play, task, host, own);
+                    new TaskEvaluation(play, task, host, world.seen(host.name()))
+                            .register(world, results, results.size() == own.size());
                 }
             }
         }
@@ -418,26 +420,6 @@ public final class Planner {
                     .map(DeclaredOutput::name)
                     .forEach(name -> world.later(host, name));
             RegisteredResultBuilder.setBy(task).forEach(name -> world.later(host, name));
-        }
-    }
-
-    private void register(Play play, Task task, String host, List<PlannedCallResult> turns) {
-        if (task.register().isEmpty()) {
-            return;
-        }
-        String name = task.register().get();
-        List<Value.Fields> results = turns.stream().flatMap(t -> t.result().stream()).toList();
-        if (results.size() < turns.size()) {
-            world.later(host, name);
-        } else if (task.loop().isPresent()) {
-            List<Value> items =
-                    inventory
-                            .host(host)
-                            .map(h -> CallResolver.loop(play, task, h, world.seen(host)))
-                            .orElse(List.of());
-            world.put(host, name, RegisteredResultBuilder.ofLoop(results, items));
-        } else {
-            results.forEach(r -> world.put(host, name, r));
         }
     }
 

@@ -32,7 +32,7 @@ public final class RegisteredResultBuilder {
      * The result of a task with a loop: one for each element in {@code results}, with its {@code
      * item}.
      */
-    public static Value.Fields ofLoop(List<Value.Fields> turns, List<Value> items) {
+    static Value.Fields ofLoop(List<Value.Fields> turns, List<Value> items) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("changed", new Value.Bool(turns.stream().anyMatch(t -> isTrue(t, "changed"))));
         fields.put(
@@ -43,7 +43,7 @@ public final class RegisteredResultBuilder {
         for (int i = 0; i < turns.size(); i++) {
             SequencedMap<String, Value> result = new LinkedHashMap<>(turns.get(i).fields());
             if (i < items.size()) {
-                result.put(CallResolver.ITEM, items.get(i));
+                result.put(TaskEvaluation.ITEM, items.get(i));
             }
             results.add(new Value.Fields(result));
         }

@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.HostOrderFactTasks;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.plan.TaskEvaluation;
 import dev.rappel.engine.playbook.Play;
 import dev.rappel.engine.playbook.Task;
 import dev.rappel.engine.text.Failure;
@@ -95,29 +96,10 @@ final class HostOrderFactsRefresh {
                 results.add(RegisteredResultBuilder.skipped());
             }
         }
-        if (task.register().isEmpty()) {
-            return;
-        }
-        String name = task.register().get();
-        if (results.size() < turns.size() || results.isEmpty()) {
-            // To tell it anew the task would have to be done again, and an old answer must not pass
-            // for a fresh one.
-            context.values().later(host, name);
-        } else {
-            context.values()
-                    .put(
-                            host,
-                            name,
-                            task.loop().isPresent()
-                                    ? RegisteredResultBuilder.ofLoop(
-                                            results,
-                                            CallResolver.loop(
-                                                    play,
-                                                    task,
-                                                    context.host(host),
-                                                    context.values().seen(host)))
-                                    : results.getLast());
-        }
+        // A missing result would need the task to run again, and the stale one must not be used.
+        boolean complete = !results.isEmpty() && results.size() == turns.size();
+        new TaskEvaluation(play, task, context.host(host), context.values().seen(host))
+                .register(context.values(), results, complete);
     }
 
     /** The result, where the task has nothing to do. */

@@ -10,6 +10,7 @@ import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.plan.TaskEvaluation;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.playbook.Play;
 import dev.rappel.engine.playbook.RetrySettings;
@@ -75,16 +76,8 @@ final class HostTaskRun {
         SequencedMap<String, Value> all = new LinkedHashMap<>(facts);
         task.register()
                 .filter(_ -> !IncludeConditionEvaluator.keep(play, task, host, seen()))
-                .ifPresent(name -> {
-                    if (task.loop().isPresent()) {
-                        all.put(
-                                name,
-                                RegisteredResultBuilder.ofLoop(
-                                        results, CallResolver.loop(play, task, host, seen())));
-                    } else if (!results.isEmpty()) {
-                        all.put(name, results.getLast());
-                    }
-                });
+                .ifPresent(
+                        name -> evaluation().registered(results).ifPresent(v -> all.put(name, v)));
         return all;
     }
 
@@ -112,8 +105,8 @@ final class HostTaskRun {
         };
     }
 
-    private NameBindings names() {
-        return play.names().bindings(host, task.vars(), seen());
+    private TaskEvaluation evaluation() {
+        return new TaskEvaluation(play, task, host, seen());
     }
 
     private HostResult turn(int turn, CallResolver.Turn begins) throws InterruptedException {
@@ -121,7 +114,7 @@ final class HostTaskRun {
         String title =
                 prepared instanceof CallResolution.Ready<?, ?> ready
                         ? ready.title()
-                        : CallResolver.title(task, names());
+                        : CallResolver.title(task, evaluation().names());
         Event.TaskPlace place =
                 new Event.TaskPlace(
                         plan.number(),
@@ -272,8 +265,8 @@ final class HostTaskRun {
         if (!(attempt instanceof AttemptResult.Well well) || task.retry().isEmpty()) {
             return attempt;
         }
-        NameBindings own =
-                task.register().map(r -> names().with(r, well.result())).orElseGet(this::names);
+        NameBindings names = evaluation().names();
+        NameBindings own = task.register().map(r -> names.with(r, well.result())).orElse(names);
         for (var until : task.retry().get().until()) {
             NameBindings now =
                     name ->
