@@ -13,24 +13,24 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** One thing that happened in a run. */
+/** An event in a run. */
 public sealed interface Event {
     Instant at();
 
     /**
-     * A turn of a task on a host.
+     * Identifies one iteration of a task on a host.
      *
-     * @param play the play's number, from 0
-     * @param task the task's number in its play, from 0
-     * @param turn the number of the loop's element, from 0; 0 without a loop
-     * @param host the host that it is done for
-     * @param title the task's name there
+     * @param play the zero-based index of the play
+     * @param task the zero-based index of the task in its play
+     * @param turn the zero-based loop index; 0 without a loop
+     * @param host the host that the task runs for
+     * @param title the task's name on that host
      */
     record TaskPlace(int play, int task, int turn, String host, String title) {}
 
-    /** The end of a task on a host. */
+    /** The outcome of a task on a host. */
     enum TaskEnd {
-        /** Already as wanted. */
+        /** The host was already in the desired state. */
         SAME,
         CHANGED,
         SKIPPED,
@@ -38,8 +38,8 @@ public sealed interface Event {
     }
 
     /**
-     * @param by who runs it, where, and in which process
-     * @param process the number of that process
+     * @param by the user, machine and process that started the run
+     * @param process the process ID
      */
     record RunStarted(Instant at, String run, Plan plan, String journal, String by, long process)
             implements Event {}
@@ -52,10 +52,10 @@ public sealed interface Event {
     }
 
     /**
-     * The order was decided, anew.
+     * The order of the remaining hosts was recomputed.
      *
-     * @param hosts those that have not been worked on, the next one first
-     * @param last those of them that go last by the strategy's expression
+     * @param hosts the remaining hosts, the next one first
+     * @param last those that match the strategy's {@code last}
      */
     record OrderDecided(
             Instant at, int play, Optional<String> part, List<String> hosts, List<String> last)
@@ -66,7 +66,7 @@ public sealed interface Event {
         }
     }
 
-    /** A person has said whether the next batch may begin. */
+    /** The user has confirmed or declined the next batch. */
     record BatchConfirmed(Instant at, int play, List<String> hosts, boolean yes) implements Event {
         public BatchConfirmed {
             hosts = List.copyOf(hosts);
@@ -94,25 +94,25 @@ public sealed interface Event {
 
     record TaskStarted(Instant at, TaskPlace place) implements Event {}
 
-    /** A module says what is going on, such as what is waited for. */
+    /** A progress update, such as what a module is waiting for. */
     record Progress(Instant at, TaskPlace place, String text) implements Event {}
 
     /**
-     * A message of the playbook's author, as {@link dev.rappel.engine.module.Module#message} gives
-     * it.
+     * A message from the playbook's author, as returned by {@link
+     * dev.rappel.engine.module.Module#message}.
      *
-     * @param text with secrets masked
-     * @param verbosity shown only to those who asked for that much detail; 0 for everyone
+     * @param text the message, with secrets masked
+     * @param verbosity the minimum verbosity at which it is shown; 0 to always show it
      */
     record Message(Instant at, TaskPlace place, String text, int verbosity) implements Event {}
 
     /**
-     * A change is about to begin.
+     * A change is about to start.
      *
-     * @param on the host that is changed, which is another one where the task is delegated
-     * @param user the user that the task runs as there; empty for the one that logs in
-     * @param acts all that are to be done, in their order
-     * @param undo its way back
+     * @param on the host to change, which is the delegate for a delegated task
+     * @param user the user that the task runs as; empty for the login user
+     * @param acts the acts to run, in order
+     * @param undo how to roll the change back
      */
     record ChangeStarted(
             Instant at,
@@ -132,8 +132,9 @@ public sealed interface Event {
             implements Event {}
 
     /**
-     * @param number the act's place in its change, from 0
-     * @param remedy whether it is none of the change's own, but what the guard asked for before it
+     * @param number the zero-based index of the act in its change
+     * @param remedy whether the act is a remedy that the guard required, rather than part of the
+     *     change
      */
     record ActStarted(Instant at, TaskPlace place, int number, Act act, boolean remedy)
             implements Event {}
@@ -165,14 +166,14 @@ public sealed interface Event {
      */
     record Receipt(String arguments, Value.Fields done) {}
 
-    /** The host refused an act that was started, and did nothing of it. */
+    /** The host rejected a started act without running any of it. */
     record ActRefused(Instant at, TaskPlace place, int number) implements Event {}
 
     /**
-     * The values that a task leaves to later ones.
+     * A task has produced values for later tasks.
      *
-     * @param result for {@code register}
-     * @param facts published facts and set variables, by name
+     * @param result the value for {@code register}
+     * @param facts the published facts and set variables, by name
      */
     record ResultKnown(Instant at, TaskPlace place, Value.Fields result, Value.Fields facts)
             implements Event {}
@@ -180,7 +181,7 @@ public sealed interface Event {
     record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took)
             implements Event {}
 
-    /** A task failed on a host; what was begun there is rolled back next. */
+    /** A task failed on a host, which is rolled back next. */
     record TaskFailed(Instant at, TaskPlace place, Failure failure) implements Event {}
 
     record UndoStarted(Instant at, String host, int acts) implements Event {}
@@ -188,9 +189,10 @@ public sealed interface Event {
     record UndoStepStarted(Instant at, TaskPlace place, Step step) implements Event {}
 
     /**
-     * @param stuck why the host could not be rolled back; empty when it is as it was
-     * @param left tasks that failed by themselves, and nobody knows what they did until then
-     * @param partly whether earlier changes stay, because they would need another interruption
+     * @param stuck why the rollback failed; empty if the host was restored
+     * @param left the failed irreversible tasks, whose partial effects are unknown
+     * @param partly whether earlier changes were kept because undoing them would need another
+     *     interruption
      */
     record UndoEnded(
             Instant at,
@@ -205,15 +207,15 @@ public sealed interface Event {
         }
     }
 
-    /** From here on the run is undone by this rollback; empty if none is known any more. */
+    /** The way to roll back the run has changed; {@code rollback} is empty if there is none. */
     record RollbackChanged(Instant at, Optional<RollbackRecipe> rollback) implements Event {}
 
     record SoakStarted(Instant at, int play, Duration time) implements Event {}
 
     /**
-     * Before anything was done on a host, processes of earlier runs were stopped there.
+     * Processes left by earlier runs were killed on a host before it was changed.
      *
-     * @param ended what that was, such as {@code sleep (process 812)}
+     * @param ended the killed processes, such as {@code sleep (process 812)}
      */
     record LeftoversStopped(Instant at, String host, List<String> ended) implements Event {
         public LeftoversStopped {
@@ -221,16 +223,16 @@ public sealed interface Event {
         }
     }
 
-    /** Somebody wishes the run to stop: what is being done is finished, nothing new is begun. */
+    /** A stop was requested: acts in progress finish, and nothing new starts. */
     record StopRequested(Instant at) implements Event {}
 
-    /** A host is unreachable and takes no further part. */
+    /** A host is unreachable and is dropped from the run. */
     record HostLost(Instant at, String host, Failure failure) implements Event {}
 
-    /** The present figures of a background task, as {@code sample} gives them. */
+    /** The current metrics of a background task, as returned by {@code sample}. */
     record Sampled(Instant at, String name, Value.Fields figures) implements Event {}
 
-    /** The end of a background task, with what it saw. */
+    /** A background task has ended; {@code saw} holds its final measurements. */
     record BackgroundEnded(Instant at, String name, Value.Fields saw, List<String> summary)
             implements Event {
         public BackgroundEnded {
@@ -238,15 +240,15 @@ public sealed interface Event {
         }
     }
 
-    /** The journal could not be written any more; only the end of the run follows in it. */
+    /** A journal write failed; only the final events of the run are still recorded. */
     record JournalBroken(Instant at, String why) implements Event {}
 
     /**
-     * The end.
+     * The run has ended.
      *
-     * @param hosts every host of the plan, in its order
-     * @param failure why the run did not reach its end; its kind gives the exit code
-     * @param next what the operator can run after a failure
+     * @param hosts every host of the plan, in plan order
+     * @param failure why the run did not complete; its kind determines the exit code
+     * @param next the commands that the operator can run after a failure
      */
     record RunEnded(
             Instant at,
@@ -269,7 +271,10 @@ public sealed interface Event {
     enum HostStatus {
         DONE,
         UNTOUCHED,
-        /** Work on it had begun when the run ended; it is neither as before nor as wanted. */
+        /**
+         * The run ended partway through this host, which is in neither its old nor its desired
+         * state.
+         */
         PARTLY,
         PUT_BACK,
         STUCK,

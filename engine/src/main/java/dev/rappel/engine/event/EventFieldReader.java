@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The fields of an event in JSON, as {@link EventFieldWriter} writes them. */
+/** Reads the JSON fields of an event written by {@link EventFieldWriter}. */
 record EventFieldReader(JsonNode node) {
     Instant at() {
         return Instant.parse(text("at"));

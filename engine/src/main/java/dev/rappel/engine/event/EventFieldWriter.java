@@ -30,7 +30,7 @@ final class EventFieldWriter {
     private final boolean journal;
 
     /**
-     * @param journal whether all that undoing needs is written too
+     * @param journal whether to include the data needed for rollback
      */
     EventFieldWriter(KnownSecrets secrets, boolean journal) {
         this.secrets = secrets;
@@ -73,7 +73,7 @@ final class EventFieldWriter {
         return this;
     }
 
-    /** Written only where it is true. */
+    /** Writes a boolean field only if it is true. */
     EventFieldWriter mark(String field, boolean truth) {
         return truth ? truth(field, true) : this;
     }
@@ -106,7 +106,10 @@ final class EventFieldWriter {
                 .text("title", place.title());
     }
 
-    /** An act without its steps, which stand in the plan and in the journal's change. */
+    /**
+     * Writes an act without its steps, which are stored in the plan and in the journal's change
+     * event.
+     */
     EventFieldWriter act(String field, Act act) {
         node.set(field, brief(act));
         return this;
@@ -123,8 +126,8 @@ final class EventFieldWriter {
 
     EventFieldWriter acts(String field, List<Act> acts) {
         ArrayNode list = node.putArray(field);
-        ActJson whole = new ActJson(secrets);
-        acts.forEach(act -> list.add(journal ? whole.write(act) : brief(act)));
+        ActJson actJson = new ActJson(secrets);
+        acts.forEach(act -> list.add(journal ? actJson.write(act) : brief(act)));
         return this;
     }
 

@@ -9,16 +9,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Events as JSON, one object each: {@code event} and {@code at} first, then the rest, always in the
- * same order. Times of day are ISO 8601 in UTC, lengths of time seconds.
+ * Serializes each event as a JSON object, with {@code event} and {@code at} first and a fixed field
+ * order. Timestamps are ISO 8601 in UTC, and durations are in seconds.
  *
- * <p>A journal has, besides, all that undoing needs: acts with their steps, and ways back.
+ * <p>The journal form also includes what a rollback needs: the steps of acts, and undo steps.
  */
 public final class EventJson {
     private final KnownSecrets secrets;
     private final boolean journal;
 
-    /** Makes JSON for programs that follow a run. */
+    /** Creates a serializer for machine-readable run output. */
     public EventJson(KnownSecrets secrets) {
         this(secrets, false);
     }
@@ -166,20 +166,20 @@ public final class EventJson {
         return to.node();
     }
 
-    /** The field {@code next} by itself. */
+    /** Serializes the value of the {@code next} field alone. */
     public JsonNode commands(List<NextCommand> commands) {
         return new EventFieldWriter(secrets, false).commands("next", commands).node().path("next");
     }
 
-    /** A failure by itself, for programs. */
+    /** Serializes a failure outside of an event. */
     public ObjectNode failure(Failure failure) {
         return EventFieldWriter.failure(new EventFieldWriter(secrets, false), failure);
     }
 
     /**
-     * Reads an event of a journal.
+     * Reads an event from a journal.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the node is not a known event
      */
     static Event read(JsonNode node) {
         EventFieldReader e = new EventFieldReader(node);
@@ -287,7 +287,7 @@ public final class EventJson {
                             e.someFailure("failure"),
                             e.commands("next"),
                             e.seconds("took"));
-            default -> throw new IllegalArgumentException("no event is called " + name);
+            default -> throw new IllegalArgumentException("unknown event: " + name);
         };
     }
 }

@@ -3,16 +3,16 @@ package dev.rappel.engine.event;
 import java.time.Duration;
 
 /**
- * Hears what happens, one event at a time, in the order in which it happened. What is done on hosts
- * neither waits for it nor fails with it.
+ * Receives the events of a run, one at a time and in order. A slow or failing listener does not
+ * affect the work on hosts.
  */
 @FunctionalInterface
 public interface EventListener {
     void on(Event event);
 
     /**
-     * The longest time that the end of a run waits while this listener takes in nothing. Whoever
-     * reads lines may take all the time they want.
+     * How long the end of a run waits for this listener while it makes no progress. The default is
+     * effectively unlimited, so that a slow reader loses no output.
      */
     default Duration patience() {
         return Duration.ofDays(365);

@@ -4,8 +4,8 @@ import dev.rappel.engine.text.Failure;
 import java.util.Optional;
 
 /**
- * Takes the events of a run, in their order: each goes to the journal first, then into the state of
- * the hosts, then to the listener. Safe for many threads.
+ * Dispatches the events of a run in order: first to the journal, then to the run state, then to the
+ * listener. Thread-safe.
  */
 public final class EventLog {
     private final Journal journal;
@@ -26,50 +26,51 @@ public final class EventLog {
         return journal;
     }
 
-    /** Takes an event that a later process can do without. */
+    /** Emits an event without syncing it to disk. */
     public synchronized void tell(Event event) {
         journal.write(event);
-        pass(event);
+        dispatch(event);
     }
 
     /**
-     * Takes an event that must outlive this machine's power, because something is done next that
-     * only it tells.
+     * Emits an event that must survive a power loss, because it is the only record of the action
+     * that follows.
      *
-     * @throws Failure of kind FAILED when it is not certain to be on the disk; nobody is told then
+     * @throws Failure of kind FAILED if it cannot be synced to disk; the event is then not
+     *     dispatched
      */
     public synchronized void keep(Event event) throws Failure {
         journal.write(event);
         journal.sync(event);
-        pass(event);
+        dispatch(event);
     }
 
     /**
-     * Keeps an event as {@link #keep} does, but returns the failure: for work that must be done all
-     * the same.
+     * Like {@link #keep}, but returns the failure instead of throwing, for work that must proceed
+     * regardless.
      *
-     * @return why the event is not in the journal; empty when it is
+     * @return why the event could not be journaled; empty on success
      */
     public synchronized Optional<Failure> keepIfPossible(Event event) {
-        Optional<Failure> unwritten = Optional.empty();
+        Optional<Failure> failure = Optional.empty();
         try {
             journal.write(event);
             journal.sync(event);
-        } catch (Failure full) {
-            unwritten = Optional.of(full);
+        } catch (Failure e) {
+            failure = Optional.of(e);
         }
-        pass(event);
-        return unwritten;
+        dispatch(event);
+        return failure;
     }
 
-    private void pass(Event event) {
+    private void dispatch(Event event) {
         state.apply(event);
         queue.tell(event);
     }
 
     /**
-     * Waits until the listener has heard all so far, or has taken in nothing for as long as it is
-     * waited for.
+     * Waits until the listener has processed all events so far, or has stalled for longer than its
+     * timeout.
      */
     public void settle() {
         queue.settle();

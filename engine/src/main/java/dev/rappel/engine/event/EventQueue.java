@@ -10,18 +10,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands events of many threads to one listener, one at a time, in their order. It does so on a
- * thread of its own: a terminal that is frozen or gone must neither hold up what is done on hosts
- * nor end it.
+ * Delivers events from many threads to one listener, in order. Delivery has its own thread, so that
+ * a frozen or closed terminal can neither block nor abort the work on hosts.
  */
 final class EventQueue {
     private static final Logger LOG = LoggerFactory.getLogger(EventQueue.class);
 
     private final EventListener listener;
-    private final AtomicLong told = new AtomicLong();
+    private final AtomicLong delivered = new AtomicLong();
 
-    /** One thread at the most, and none where nothing is told. */
-    private final Executor line =
+    /** At most one thread, which exits when idle. */
+    private final Executor executor =
             new ThreadPoolExecutor(
                     0,
                     1,
@@ -35,28 +34,28 @@ final class EventQueue {
     }
 
     void tell(Event event) {
-        line.execute(() -> {
+        executor.execute(() -> {
             try {
                 listener.on(event);
-            } catch (RuntimeException | Error broken) {
-                LOG.warn("could not be shown: {}", event.getClass().getSimpleName(), broken);
+            } catch (RuntimeException | Error e) {
+                LOG.warn("cannot display event: {}", event.getClass().getSimpleName(), e);
             }
-            told.incrementAndGet();
+            delivered.incrementAndGet();
         });
     }
 
     /**
-     * Waits until the listener has heard all that was told so far, or has taken in nothing for as
-     * long as it is waited for. An interrupt does not end it, and is kept.
+     * Waits until the listener has processed all queued events, or has stalled for longer than its
+     * timeout. Uninterruptible; preserves the interrupt status.
      */
     void settle() {
-        CompletableFuture<Void> all = CompletableFuture.runAsync(() -> {}, line);
+        CompletableFuture<Void> drained = CompletableFuture.runAsync(() -> {}, executor);
         long before;
         do {
-            before = told.get();
-            all.copy()
+            before = delivered.get();
+            drained.copy()
                     .completeOnTimeout(null, listener.patience().toMillis(), TimeUnit.MILLISECONDS)
                     .join();
-        } while (!all.isDone() && told.get() > before);
+        } while (!drained.isDone() && delivered.get() > before);
     }
 }

@@ -18,19 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Reads journals of the first format, whose lines have a {@code kind} of their own instead of the
- * names of events.
- */
+/** Reads journals in format 1, whose lines have a {@code kind} field instead of an event name. */
 final class FirstJournalFormat {
     private final List<Event> events = new ArrayList<>();
     private final Map<TaskPlace, List<Act>> changes = new HashMap<>();
 
     /** The start of the last act on each host. */
-    private final Map<String, Instant> begun = new HashMap<>();
+    private final Map<String, Instant> actStarts = new HashMap<>();
 
-    /** The time at which each host was free for its next task, or its rollback began. */
-    private final Map<String, Instant> free = new HashMap<>();
+    /** When each host became ready for its next task, or started its rollback. */
+    private final Map<String, Instant> idleSince = new HashMap<>();
 
     private final String run;
     private final Plan plan;
@@ -41,7 +38,7 @@ final class FirstJournalFormat {
         this.plan = plan;
     }
 
-    /** The events of these lines; none where the run was refused before it began. */
+    /** Converts journal lines to events; empty if the run was refused before it started. */
     static List<Event> events(List<JsonNode> lines, Path file) {
         EventFieldReader first = new EventFieldReader(lines.getFirst());
         if (!first.text("kind").equals("run")) {
@@ -80,7 +77,7 @@ final class FirstJournalFormat {
                                     line.texts("last")));
             case "confirm" -> add(new Event.BatchConfirmed(at, play, List.of(), line.truth("yes")));
             case "batch" -> {
-                line.texts("hosts").forEach(host -> free.put(host, at));
+                line.texts("hosts").forEach(host -> idleSince.put(host, at));
                 add(
                         new Event.BatchStarted(
                                 at,
@@ -103,7 +100,7 @@ final class FirstJournalFormat {
                                 line.undo("undo")));
             }
             case "begin" -> {
-                begun.put(line.text("host"), at);
+                actStarts.put(line.text("host"), at);
                 add(
                         new Event.ActStarted(
                                 at,
@@ -120,7 +117,7 @@ final class FirstJournalFormat {
                                     line.count("act"),
                                     act(line),
                                     line.some("remedy").isPresent(),
-                                    since(begun, line)));
+                                    since(actStarts, line)));
             case "refused" -> add(new Event.ActRefused(at, place(line), line.count("act")));
             case "guard" -> {
                 Act about = Act.quiet(Act.Kind.INTERRUPT, line.text("act"), "");
@@ -138,9 +135,9 @@ final class FirstJournalFormat {
                                     place(line),
                                     line.word("end", TaskEnd.class),
                                     "",
-                                    since(free, line)));
+                                    since(idleSince, line)));
             case "undo" -> {
-                free.put(line.text("host"), at);
+                idleSince.put(line.text("host"), at);
                 add(new Event.UndoStarted(at, line.text("host"), line.count("acts")));
             }
             case "undo_step" -> add(new Event.UndoStepStarted(at, place(line), line.step("step")));
@@ -156,18 +153,19 @@ final class FirstJournalFormat {
                                                             Failure.Kind.STUCK, line.text("why"))),
                                     List.of(),
                                     false,
-                                    since(free, line)));
+                                    since(idleSince, line)));
             case "beside" ->
                     add(
                             new Event.BackgroundEnded(
                                     at, line.text("name"), line.fields("saw"), List.of()));
             case "unwritten" -> add(new Event.JournalBroken(at, line.text("why")));
             case "end" -> ended(at, line);
-            default -> throw new IllegalArgumentException("no line is a " + line.text("kind"));
+            default ->
+                    throw new IllegalArgumentException("unknown entry kind: " + line.text("kind"));
         }
     }
 
-    /** The time since then; the host is free from now on. */
+    /** Returns the time since the host's entry in {@code starts}, and resets that entry. */
     private static Duration since(Map<String, Instant> starts, EventFieldReader line) {
         Instant start = starts.put(line.text("host"), line.at());
         return start == null ? Duration.ZERO : Duration.between(start, line.at());
@@ -179,11 +177,11 @@ final class FirstJournalFormat {
 
     private void batchEnded(Instant at, EventFieldReader line) {
         List<String> hosts = line.texts("hosts");
-        boolean well = line.truth("well");
-        if (well) {
+        boolean succeeded = line.truth("well");
+        if (succeeded) {
             hosts.forEach(host -> add(new Event.HostDone(at, play, host)));
         }
-        add(new Event.BatchEnded(at, play, line.count("batch"), hosts, Duration.ZERO, well));
+        add(new Event.BatchEnded(at, play, line.count("batch"), hosts, Duration.ZERO, succeeded));
     }
 
     private void ended(Instant at, EventFieldReader line) {

@@ -14,17 +14,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /**
- * The events of a run on disk, as JSON lines that only their owner can read. The first one says by
- * {@code format} how they are written.
+ * Stores the events of a run as JSON lines, readable only by the owner. The first line carries the
+ * {@code format} version.
  */
 public final class Journal implements AutoCloseable {
     static final int FORMAT = 2;
 
     /**
-     * Bytes that are kept free beside the journal, for its last lines once the disk is full: how
-     * the run ended must be known afterwards all the same.
+     * Disk space reserved in a separate file, so that the end of the run can be recorded even when
+     * the disk is full.
      */
-    private static final int ROOM = 64 * 1024;
+    private static final int RESERVED_BYTES = 64 * 1024;
 
     private final Path file;
     private final FileOutputStream out;
@@ -40,9 +40,9 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Begins a journal.
+     * Creates a journal.
      *
-     * @throws Failure of kind REFUSED when the file is there already or cannot be made
+     * @throws Failure of kind REFUSED if the file exists or cannot be created
      */
     public static Journal create(Path file, KnownSecrets secrets) throws Failure {
         try {
@@ -50,13 +50,14 @@ public final class Journal implements AutoCloseable {
                     file,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rw-------")));
-            Files.write(room(file), new byte[ROOM]);
-            // Not a FileChannel: an interrupted thread would close that for all others.
+            Files.write(reserveFile(file), new byte[RESERVED_BYTES]);
+            // Not a FileChannel: interrupting one thread would close it for all.
             return new Journal(file, new FileOutputStream(file.toFile(), true), secrets);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot write a journal to " + file)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("a run without a journal could not be rolled back; make room for one")
+                    .help(
+                            "a run cannot be rolled back without a journal; check free space and permissions")
                     .cause(e);
         }
     }
@@ -65,11 +66,11 @@ public final class Journal implements AutoCloseable {
         return file;
     }
 
-    private static Path room(Path file) {
+    private static Path reserveFile(Path file) {
         return file.resolveSibling(file.getFileName() + ".room");
     }
 
-    /** Writes an event that may be lost with this machine's power. */
+    /** Writes an event without syncing it to disk. */
     synchronized void write(Event event) {
         try {
             line(event);
@@ -79,9 +80,9 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Makes all events durable that were written so far.
+     * Syncs all events written so far to disk.
      *
-     * @throws Failure of kind FAILED when they are not certain to be on the disk
+     * @throws Failure of kind FAILED if the sync or an earlier write failed
      */
     synchronized void sync(Event last) throws Failure {
         try {
@@ -93,7 +94,7 @@ public final class Journal implements AutoCloseable {
             stop(last, e);
             throw Failure.of(Failure.Kind.FAILED, "cannot write the journal " + file)
                     .why(String.valueOf(e.getMessage()))
-                    .help("make room on its disk; nothing is done that is not in the journal")
+                    .help("free up disk space; no change is made unless it is journaled first")
                     .cause(e);
         }
     }
@@ -105,25 +106,25 @@ public final class Journal implements AutoCloseable {
         }
         broken = Optional.of(why);
         try {
-            Files.deleteIfExists(room(file));
+            Files.deleteIfExists(reserveFile(file));
             try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
                 torn.setLength(length);
             }
             line(new Event.JournalBroken(event.at(), String.valueOf(why.getMessage())));
-        } catch (IOException full) {
-            // Then the journal ends here.
-            why.addSuppressed(full);
+        } catch (IOException e) {
+            // Nothing more can be written.
+            why.addSuppressed(e);
         }
     }
 
-    private static boolean isOfTheEnd(Event event) {
+    private static boolean isFinalEvent(Event event) {
         return event instanceof Event.JournalBroken
                 || event instanceof Event.UndoEnded
                 || event instanceof Event.RunEnded;
     }
 
     private void line(Event event) throws IOException {
-        if (broken.isPresent() && !isOfTheEnd(event)) {
+        if (broken.isPresent() && !isFinalEvent(event)) {
             return;
         }
         ObjectNode line = JsonNodeFactory.instance.objectNode().put("seq", last + 1);
@@ -142,9 +143,9 @@ public final class Journal implements AutoCloseable {
         try {
             out.getFD().sync();
             out.close();
-            Files.deleteIfExists(room(file));
+            Files.deleteIfExists(reserveFile(file));
         } catch (IOException e) {
-            // All that matters was synced when it was written.
+            // Everything essential was synced when it was written.
             broken = broken.or(() -> Optional.of(e));
         }
     }

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the events of a journal, also of one whose last line was being written when its run was
- * killed. A journal without a {@code format} is of the first one.
+ * Reads the events of a journal, tolerating a last line truncated by a killed run. A journal
+ * without a {@code format} field is in format 1.
  */
 public final class JournalReader {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -25,9 +25,9 @@ public final class JournalReader {
     }
 
     /**
-     * The events, in their order; a torn last line is left out.
+     * Returns the events in order, ignoring a truncated last line.
      *
-     * @throws Failure of kind INVALID when the file cannot be read or is broken elsewhere
+     * @throws Failure of kind INVALID if the file is unreadable or otherwise corrupt
      */
     public static List<Event> read(Path file) throws Failure {
         return new JournalReader(file).events();
@@ -89,8 +89,8 @@ public final class JournalReader {
     }
 
     private Failure broken(long line) {
-        return Failure.of(Failure.Kind.INVALID, "the journal " + file + " is broken")
-                .why("line " + line + " is not an entry that a run writes")
-                .help("check the hosts themselves: " + file + " no longer shows what was done");
+        return Failure.of(Failure.Kind.INVALID, "the journal " + file + " is corrupt")
+                .why("line " + line + " is not a valid journal entry")
+                .help("check the hosts directly: " + file + " no longer shows what was done");
     }
 }

@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Tasks that a run has not reached and another one would skip: those that ask whether an earlier
- * task has changed something, such as the reload of a service after its configuration. Next time
- * the earlier one finds nothing to change, unless the run is resumed.
+ * Tasks that a run did not reach and a new run would skip, because they depend on an earlier task's
+ * {@code changed} result, like a reload after a configuration change. Only a resumed run still
+ * reports that earlier task as changed.
  *
- * @param tasks a line for each task on each host
- * @param changes what they ask for
+ * @param tasks one line per task and host
+ * @param changes the changes that these tasks depend on
  */
 public record MissedFollowUps(List<String> tasks, Set<EarlierChange> changes) {
     public MissedFollowUps {
@@ -20,14 +20,14 @@ public record MissedFollowUps(List<String> tasks, Set<EarlierChange> changes) {
     }
 
     /**
-     * The advice to an operator; empty where nothing was missed.
+     * Returns advice for the operator; empty if nothing was missed.
      *
-     * @param shown what may be shown of a line
+     * @param mask masks the secrets in a line
      */
-    public String help(UnaryOperator<String> shown) {
+    public String help(UnaryOperator<String> mask) {
         return tasks.isEmpty()
                 ? ""
                 : "continue with `rappel resume`: a new run would find nothing changed and skip\n  "
-                        + String.join("\n  ", tasks.stream().map(shown).toList());
+                        + String.join("\n  ", tasks.stream().map(mask).toList());
     }
 }

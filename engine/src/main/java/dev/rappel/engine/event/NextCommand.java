@@ -25,7 +25,7 @@ public record NextCommand(
         PLAN
     }
 
-    /** The command as it is typed into a shell. */
+    /** Returns the shell command line. */
     public String line() {
         return "rappel " + PlanRequest.quote(arguments);
     }

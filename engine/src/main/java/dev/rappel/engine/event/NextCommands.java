@@ -28,9 +28,7 @@ public final class NextCommands {
         this.secrets = secrets;
     }
 
-    /**
-     * The commands after a run that stopped before the end of its plan, the preferred one first.
-     */
+    /** Returns the commands to suggest after an incomplete run, the preferred one first. */
     public List<NextCommand> afterStop(String run, RunState state) {
         List<NextCommand> commands = new ArrayList<>();
         commands.add(resume(run));
@@ -139,8 +137,8 @@ public final class NextCommands {
     }
 
     /**
-     * Returns a path as it was given if it still names what the plan read, and otherwise the
-     * absolute path: in another directory the same name may be another cluster's inventory.
+     * Returns the path as given if it still refers to the file that the plan read, and otherwise
+     * the absolute path: in another directory the same name may be another cluster's inventory.
      */
     private String locate(String given) {
         Path path = Path.of(given).normalize();

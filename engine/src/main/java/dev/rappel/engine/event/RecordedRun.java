@@ -16,10 +16,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A run as its journal tells it, also one that is still running or was killed.
+ * A run as recorded in its journal; it may still be running or may have been killed.
  *
- * @param start its plan, and who ran it
- * @param events all that happened, in its order
+ * @param start the first event, with the plan and who ran it
+ * @param events all events, in order
  */
 public record RecordedRun(Event.RunStarted start, List<Event> events) {
     private static final DateTimeFormatter TIME =
@@ -31,16 +31,16 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** The progress of a run. */
     public sealed interface State {
-        /** Its process is there. */
+        /** The run's process is still alive. */
         record AtWork() implements State {}
 
-        /** Its process was killed, or its machine went down. */
+        /** The run's process was killed, or its machine went down. */
         record BrokenOff() implements State {}
 
         /**
-         * The run ended by itself.
+         * The run exited on its own.
          *
-         * @param failure why that was not the end of its plan
+         * @param failure why it did not complete its plan, if it did not
          */
         record Ended(Optional<Failure> failure) implements State {}
     }
@@ -87,30 +87,33 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return events.getLast().at();
     }
 
-    /** The state of each host, in the plan's order; while it is at work, as of now. */
+    /** Returns the latest state of each host, in plan order. */
     public List<HostSummary> hosts() {
         return RunState.after(events).hosts();
     }
 
     /**
-     * The changes that are started and, as far as the journal goes, neither finished nor rolled
-     * back, a line for each.
+     * Returns a line for each change that the journal shows as started but neither finished nor
+     * rolled back.
      */
     public List<String> unfinished() {
         return RunState.after(events).unfinished();
     }
 
-    /** The tasks that it has not reached and a new run would skip. */
+    /** Returns the tasks that this run did not reach and a new run would skip. */
     public MissedFollowUps missed() {
         return RunState.after(events).missed();
     }
 
-    /** The run in the form of its last event, also where it has not written one. */
+    /** Returns the run's final event, synthesized even if the journal has none. */
     public Event.RunEnded summary(ZoneId zone) {
         return new Event.RunEnded(last(), name(), hosts(), failure(zone), next(), took());
     }
 
-    /** What the operator can run next; nothing while the run is at work or once it is done. */
+    /**
+     * Returns the commands that the operator can run next; empty if the run is in progress or
+     * complete.
+     */
     public List<NextCommand> next() {
         // The journal's secrets are masked already.
         return isDone() || state() instanceof State.AtWork
@@ -119,7 +122,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                         .afterStop(name(), RunState.after(events));
     }
 
-    /** What a run that resumes this one must not repeat, and the phase that it is in. */
+    /** Returns the state for resuming this run: its finished changes and current phase. */
     public ResumeState resumeState() {
         return ResumeStateReader.read(plan(), events);
     }
@@ -139,12 +142,12 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return irreversible ? List.of() : plan().replacements(now.identities());
     }
 
-    /** Whether it came to the end of its plan. */
+    /** Whether the run completed its plan. */
     public boolean isDone() {
         return state() instanceof State.Ended(Optional<Failure> failure) && failure.isEmpty();
     }
 
-    /** The duration, up to the last event where it has not ended. */
+    /** Returns the time from the start to the last event. */
     public Duration took() {
         return Duration.between(began(), last());
     }
@@ -153,64 +156,66 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         if (events.getLast() instanceof Event.RunEnded ended) {
             return new State.Ended(ended.failure());
         }
-        if (isThere(start.process(), began())) {
+        if (isAlive(start.process(), began())) {
             return new State.AtWork();
         }
         return events.stream()
                 .filter(Event.JournalBroken.class::isInstance)
                 .map(Event.JournalBroken.class::cast)
                 .findFirst()
-                .<State>map(broken -> new State.Ended(Optional.of(unwritten(broken))))
+                .<State>map(broken -> new State.Ended(Optional.of(journalFailure(broken))))
                 .orElseGet(State.BrokenOff::new);
     }
 
     /**
-     * The reason why it did not reach the end of its plan; empty where it did, or may yet.
+     * Returns why the run did not complete; empty if it did or is still running.
      *
-     * @param zone whose time is told
+     * @param zone the time zone for timestamps in the message
      */
     public Optional<Failure> failure(ZoneId zone) {
         return switch (state()) {
             case State.AtWork() -> Optional.empty();
             case State.Ended(Optional<Failure> failure) -> failure;
-            case State.BrokenOff() -> Optional.of(brokenOff(zone));
+            case State.BrokenOff() -> Optional.of(killedFailure(zone));
         };
     }
 
-    /** A moment as it is told to people. */
+    /** Formats a timestamp for display. */
     public static String time(Instant at, ZoneId zone) {
         return TIME.format(at.atZone(zone));
     }
 
-    private Failure brokenOff(ZoneId zone) {
+    private Failure killedFailure(ZoneId zone) {
 
         List<String> unfinished = unfinished();
         return Failure.of(Failure.Kind.INTERRUPTED, "the run was interrupted")
                 .why(
                         (events.stream().anyMatch(Event.StopRequested.class::isInstance)
-                                        ? "it was to stop, and was ended before it had, after "
-                                        : "it was killed, or its machine went down, after ")
+                                        ? "it was killed while stopping; last event at "
+                                        : "it was killed, or its machine went down; last event at ")
                                 + time(last(), zone))
                 .help(
                         unfinished.isEmpty()
                                 ? ""
-                                : "started, and perhaps not finished:\n  "
+                                : "started, and possibly not finished:\n  "
                                         + String.join("\n  ", unfinished));
     }
 
-    /** Its journal does not tell what it did after that. */
-    private static Failure unwritten(Event.JournalBroken broken) {
+    /**
+     * Returns the failure for a broken journal, which does not record what the run did afterwards.
+     */
+    private static Failure journalFailure(Event.JournalBroken broken) {
         return Failure.of(Failure.Kind.STUCK, "the run could not write its journal")
                 .why(broken.why())
-                .help("make room on its disk, then run it again: it checks each host first");
+                .help("free up disk space, then run it again: it checks each host first");
     }
 
     /**
-     * Another process may have got the number since, but not one that was there before; and one
-     * that was killed and that nobody has asked for its end still has its number, but no program.
+     * Whether the run's process is alive. A process that started after the run has merely reused
+     * the PID, and a zombie has a PID but no command.
      */
-    private static boolean isThere(long process, Instant began) {
-        return ProcessHandle.of(process)
+    private static boolean isAlive(long pid, Instant began) {
+        return ProcessHandle.of(pid)
                 .map(ProcessHandle::info)
                 .filter(info -> info.command().isPresent())
                 .flatMap(ProcessHandle.Info::startInstant)

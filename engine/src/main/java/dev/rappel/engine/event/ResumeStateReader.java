@@ -14,10 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Derives from a journal what a resumed run must know.
+ * Derives the {@link ResumeState} from a journal.
  *
- * <p>A change is finished once its last modifying act has ended. One that was only started is not:
- * its module observes the host and decides.
+ * <p>A change is finished once its last modifying act has ended. For one that was only started, the
+ * module observes the host and decides.
  */
 final class ResumeStateReader {
     private final Plan plan;
@@ -104,7 +104,7 @@ final class ResumeStateReader {
                         place.host(), place.play(), place.task(), module, result));
     }
 
-    /** Compares by the order in which a host goes through a playbook. */
+    /** Compares by execution order within the playbook. */
     private static int compare(FinishedChange change, Event.TaskPlace place) {
         return Arrays.compare(
                 new int[] {change.play(), change.task(), change.turn()},

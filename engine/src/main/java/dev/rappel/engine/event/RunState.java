@@ -26,24 +26,24 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The state of the hosts of a run, which follows from its events alone: in the run itself, and from
- * its journal afterwards. Safe for many threads.
+ * The state of a run's hosts, derived from its events alone, either live or from the journal.
+ * Thread-safe.
  */
 public final class RunState {
     private static final class HostState {
         private HostStatus status = HostStatus.UNTOUCHED;
         private final Map<TaskEnd, Integer> ends = new EnumMap<>(TaskEnd.class);
 
-        /** The acts of unfinished tasks, by their numbers. */
+        /** The acts of unfinished tasks, by act number. */
         private Map<TaskPlace, Map<Integer, Act>> open = new LinkedHashMap<>();
 
         /** The acts of finished tasks that may still be rolled back. */
         private Map<TaskPlace, Map<Integer, Act>> finished = new LinkedHashMap<>();
 
-        /** Tasks that changed something which was not rolled back. */
+        /** The tasks whose changes have not been rolled back. */
         private final Set<Followed> changed = new HashSet<>();
 
-        /** Tasks that went well, and were not rolled back, each with the number of its turns. */
+        /** The number of completed iterations of each task that has not been rolled back. */
         private final Map<Followed, Integer> reached = new HashMap<>();
 
         private int acts;
@@ -123,7 +123,7 @@ public final class RunState {
         }
     }
 
-    /** Begins another play: hosts that were done in earlier ones have work again. */
+    /** Resets a host that finished an earlier play, as it has work again. */
     private void enterPlay(String name) {
         HostState host = of(name);
         if (host.status == HostStatus.DONE) {
@@ -173,8 +173,10 @@ public final class RunState {
         if (ended.stuck().isEmpty()) {
             return ended.partly() ? HostStatus.PARTLY : HostStatus.PUT_BACK;
         }
-        boolean away = ended.stuck().get().kind() == Failure.Kind.UNREACHABLE;
-        return away && before == HostStatus.UNREACHABLE ? HostStatus.UNREACHABLE : HostStatus.STUCK;
+        boolean unreachable = ended.stuck().get().kind() == Failure.Kind.UNREACHABLE;
+        return unreachable && before == HostStatus.UNREACHABLE
+                ? HostStatus.UNREACHABLE
+                : HostStatus.STUCK;
     }
 
     /** The plan of a run that has started. */
@@ -196,7 +198,7 @@ public final class RunState {
         return all;
     }
 
-    /** The rollback of the play that the run is in. */
+    /** Returns how to roll back the current play, if that is known. */
     public synchronized Optional<RollbackRecipe> rollback() {
         return rollback;
     }
@@ -206,7 +208,7 @@ public final class RunState {
         return List.copyOf(changingHosts);
     }
 
-    /** The hosts in a state. */
+    /** Returns the hosts with the given status. */
     public synchronized List<String> hosts(HostStatus status) {
         return hosts.entrySet().stream()
                 .filter(host -> host.getValue().status == status)
@@ -224,7 +226,7 @@ public final class RunState {
         return hosts.values().stream().anyMatch(host -> host.acts > 0);
     }
 
-    /** The changes that are started and neither finished nor rolled back, a line for each. */
+    /** Returns a line for each change that is started but neither finished nor rolled back. */
     public synchronized List<String> unfinished() {
         List<String> lines = new ArrayList<>();
         hosts.forEach((name, host) ->
@@ -236,7 +238,7 @@ public final class RunState {
         return lines;
     }
 
-    /** The tasks that another run would skip if this one ended now. */
+    /** Returns the tasks that a new run would skip if this one ended now. */
     public synchronized MissedFollowUps missed() {
         List<String> lines = new ArrayList<>();
         Set<EarlierChange> changes = new HashSet<>();
@@ -264,7 +266,7 @@ public final class RunState {
         return new Followed(place.play(), place.task());
     }
 
-    /** A task and those of its acts that were started, in a line. */
+    /** Formats a task and its started acts as one line. */
     public static String line(String title, List<Act> started) {
         return started.stream()
                 .map(Act::line)

@@ -1,11 +1,11 @@
 /**
- * The events of a run: the one account of what happened, from which everything else is made.
+ * The events of a run, which are the single record of what happened.
  *
- * <p>The run hands every {@link dev.rappel.engine.event.Event} to one {@link
- * dev.rappel.engine.event.EventListener}. Console, JSON lines, the journal on disk, {@code status}
- * and reports are readers of the same events, so that they cannot tell different stories.
+ * <p>A run passes every {@link dev.rappel.engine.event.Event} to one {@link
+ * dev.rappel.engine.event.EventListener}. The console, JSON output, the journal, {@code status} and
+ * reports all read the same events, so they cannot disagree.
  *
- * <p>Must not know how anything is done on hosts, nor how anything is shown.
+ * <p>Must not depend on how work is done on hosts or on output rendering.
  */
 @NullMarked
 package dev.rappel.engine.event;

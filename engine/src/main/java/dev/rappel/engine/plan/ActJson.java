@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Acts, steps and rollbacks as JSON, for plans and journals. */
+/** Serializes acts, steps and rollbacks as JSON, for plans and journals. */
 public final class ActJson {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -188,7 +188,7 @@ public final class ActJson {
             case FileContent.Local local -> node.set("file", values.text(local.file().toString()));
             case FileContent.Inline inline -> node.set("text", values.write(inline.text()));
         }
-        // From the hash of a short secret one could find out what it is.
+        // Omit the hash of a secret: a short one could be brute-forced.
         return content instanceof FileContent.Inline(Value.Secret _, var _, var _)
                 ? node
                 : node.put("sha256", content.sha256()).put("size", content.size());
@@ -205,7 +205,7 @@ public final class ActJson {
     private static String text(JsonNode node, String field) {
         JsonNode found = node.path(field);
         if (!found.isTextual()) {
-            throw new IllegalArgumentException("no text \"" + field + "\" in " + node);
+            throw new IllegalArgumentException("missing string field \"" + field + "\" in " + node);
         }
         return found.textValue();
     }

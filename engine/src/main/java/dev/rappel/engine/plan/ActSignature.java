@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an act does, without its wording: two acts with equal signatures are the same to whoever
- * approved one of them.
+ * Identifies what an act does, regardless of its wording: approving an act approves any other with
+ * an equal signature.
  *
  * @param data the act's declared details; if it has neither those nor a difference, the parameters
  *     and uploads of its steps. Never the text of a script.

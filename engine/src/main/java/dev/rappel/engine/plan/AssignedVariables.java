@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The names that tasks give a value, and the hosts they do it on; before a run nothing else is
- * known of them.
+ * Tracks which variables the tasks will set on which hosts, for checks that run before their values
+ * are known.
  */
 final class AssignedVariables {
     private final Map<String, Set<String>> hosts = new HashMap<>();
 
-    /** Takes note of what a play's tasks tell; what earlier plays told is still there. */
+    /** Adds the variables that a play's tasks set. */
     void learn(Play play) {
         for (Task task : play.tasks()) {
             Set<String> names = new HashSet<>(RegisteredResultBuilder.setBy(task));
@@ -26,7 +26,7 @@ final class AssignedVariables {
         }
     }
 
-    /** The names on a host before anything has run. */
+    /** Returns a host's bindings before the run, in which all assigned variables are unknown. */
     NameBindings on(String host) {
         return name ->
                 hosts.getOrDefault(name, Set.of()).contains(host)

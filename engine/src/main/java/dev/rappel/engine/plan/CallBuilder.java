@@ -44,16 +44,16 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Gathers the arguments of one call. */
+/** Evaluates and decodes the arguments of one module call. */
 final class CallBuilder<A extends Record> {
-    /** Decoded arguments; those of a task are mostly the same on all hosts. */
+    /** A cache entry of decoded arguments; a task's arguments are usually the same on all hosts. */
     record Decoded(YamlNode given, Record arguments) {}
 
     private final ModuleSpec<A> spec;
     private final NameBindings names;
     private final LocalFileDigestCache files;
     private final KnownSecrets secrets;
-    private final Map<SourceSpan, Decoded> last;
+    private final Map<SourceSpan, Decoded> decodedCache;
     private final SequencedMap<String, Value> given = new LinkedHashMap<>();
     private final SequencedMap<String, Value> others = new LinkedHashMap<>();
     private final Map<String, List<ModuleCall.Judged>> judged = new HashMap<>();
@@ -61,22 +61,22 @@ final class CallBuilder<A extends Record> {
     private final Map<String, FileContent> contents = new HashMap<>();
     private final Set<String> secret = new HashSet<>();
     private final SequencedSet<String> unknown = new TreeSet<>();
-    private Optional<Diagnostic> wrong = Optional.empty();
+    private Optional<Diagnostic> error = Optional.empty();
 
     /**
-     * @param last what was decoded last, by the place of the task
+     * @param decodedCache the most recently decoded arguments, by the task's source location
      */
     CallBuilder(
             ModuleSpec<A> spec,
             NameBindings names,
             LocalFileDigestCache files,
             KnownSecrets secrets,
-            Map<SourceSpan, Decoded> last) {
+            Map<SourceSpan, Decoded> decodedCache) {
         this.spec = spec;
         this.names = names;
         this.files = files;
         this.secrets = secrets;
-        this.last = last;
+        this.decodedCache = decodedCache;
     }
 
     SequencedSet<String> unknown() {
@@ -84,7 +84,7 @@ final class CallBuilder<A extends Record> {
     }
 
     Optional<Diagnostic> wrong() {
-        return wrong;
+        return error;
     }
 
     void add(String name, Optional<DeclaredArgument> declared, TemplatedValue input) {
@@ -100,7 +100,7 @@ final class CallBuilder<A extends Record> {
             case VALUE ->
                     value(input)
                             .ifPresent(v -> {
-                                learn(input, v);
+                                registerSecrets(input, v);
                                 put(name, declared.isPresent(), v);
                             });
             case CONDITION -> conditions(name, input);
@@ -114,7 +114,7 @@ final class CallBuilder<A extends Record> {
             case TEMPLATE ->
                     value(input)
                             .ifPresent(v -> {
-                                learn(input, v);
+                                registerSecrets(input, v);
                                 contents.put(name, FileContent.Inline.of(v));
                                 given.put(name, new Value.Text(written(input)));
                             });
@@ -129,21 +129,23 @@ final class CallBuilder<A extends Record> {
     }
 
     /**
-     * Notes the secrets that an input brings itself. Those of its names have been noted where the
-     * names got their values: the text around them, such as the other lines of a file, is none.
+     * Registers an input's own secrets for masking. Secrets that come from variables were
+     * registered when those were resolved; the surrounding text, such as the rest of a template, is
+     * not secret.
      */
-    private void learn(TemplatedValue input, Value value) {
+    private void registerSecrets(TemplatedValue input, Value value) {
         switch (input) {
             case TemplatedValue.Items(var inputs, SourceSpan _)
                     when value instanceof Value.Items(var items) -> {
                 for (int i = 0; i < inputs.size(); i++) {
-                    learn(inputs.get(i), items.get(i));
+                    registerSecrets(inputs.get(i), items.get(i));
                 }
             }
             case TemplatedValue.Fields(var inputs, SourceSpan _)
                     when value instanceof Value.Fields(var fields) ->
                     inputs.forEach((name, one) ->
-                            Optional.ofNullable(fields.get(name)).ifPresent(v -> learn(one, v)));
+                            Optional.ofNullable(fields.get(name))
+                                    .ifPresent(v -> registerSecrets(one, v)));
             case TemplatedValue.Filled filled
                     when !(filled.wanted() instanceof ValueType.Secret) -> {}
             case TemplatedValue.TemplateFile _ -> {}
@@ -152,10 +154,10 @@ final class CallBuilder<A extends Record> {
     }
 
     private void file(String name, Value path, TemplatedValue input) {
-        Value open = path instanceof Value.Secret hidden ? hidden.reveal() : path;
-        String text = open instanceof Value.Scalar scalar ? scalar.written() : "";
+        Value revealed = path instanceof Value.Secret hidden ? hidden.reveal() : path;
+        String text = revealed instanceof Value.Scalar scalar ? scalar.written() : "";
         if (text.isEmpty()) {
-            return; // no file, such as by a variable that is there to be given one
+            return; // no file given, e.g. an optional variable left empty
         }
         try {
             Path file = local(Path.of(text), input);
@@ -176,20 +178,19 @@ final class CallBuilder<A extends Record> {
                         ModuleUseErrorCode.LOCAL_FILE, "cannot read `" + text + "`", input.span())
                 .note(why)
                 .help(
-                        "relative paths count from the folder of the playbook, else from"
-                                + " the one where rappel was started");
+                        "relative paths are resolved against the playbook's directory, then against the current directory");
     }
 
     /**
-     * Resolves the path of a local file: one that is written out was found when the playbook was
-     * read; one from {@code -e} counts from the present folder, as whoever types it means it.
+     * Resolves the path of a local file. A literal path was already resolved when the playbook was
+     * read. Other paths fall back to the current directory, as a user of {@code -e} expects.
      */
     static Path local(Path file, TemplatedValue input) {
         if (input instanceof TemplatedValue.LocalFile) {
             return file;
         }
-        Path beside = Path.of(input.span().source().name()).resolveSibling(file);
-        return !Files.exists(beside) && Files.exists(file) ? file : beside;
+        Path nextToPlaybook = Path.of(input.span().source().name()).resolveSibling(file);
+        return !Files.exists(nextToPlaybook) && Files.exists(file) ? file : nextToPlaybook;
     }
 
     private void conditions(String name, TemplatedValue input) {
@@ -253,33 +254,33 @@ final class CallBuilder<A extends Record> {
     }
 
     private void fail(Diagnostic diagnostic) {
-        wrong = wrong.or(() -> Optional.of(diagnostic));
+        error = error.or(() -> Optional.of(diagnostic));
     }
 
-    /** The arguments alone; empty where they cannot be told. */
+    /** Returns the decoded arguments; empty if any is unknown or invalid. */
     Optional<A> arguments(SourceSpan span) {
-        return unknown.isEmpty() && wrong.isEmpty()
+        return unknown.isEmpty() && error.isEmpty()
                 ? decode(span, new DiagnosticCollector())
                 : Optional.empty();
     }
 
     private Optional<A> decode(SourceSpan span, DiagnosticCollector problems) {
         spec.anyName().ifPresent(any -> given.put(any, new Value.Fields(others)));
-        // As they are written: values such as versions may be equal and not say the same.
+        // Compare the written form: values such as versions can be equal but written differently.
         YamlNode node = YamlNodes.of(new Value.Fields(given), span);
-        Decoded same = last.get(span);
-        if (same != null && same.given().equals(node)) {
-            return Optional.of(spec.schema().record().cast(same.arguments()));
+        Decoded cached = decodedCache.get(span);
+        if (cached != null && cached.given().equals(node)) {
+            return Optional.of(spec.schema().record().cast(cached.arguments()));
         }
         Optional<A> args = spec.schema().decode(node, problems);
-        args.ifPresent(a -> last.put(span, new Decoded(node, a)));
+        args.ifPresent(a -> decodedCache.put(span, new Decoded(node, a)));
         return args;
     }
 
     /**
-     * The call, of a module whose spec is the one that this was made with.
+     * Builds the call; {@code module} must match this builder's spec.
      *
-     * @param elsewhere the arguments that the task has on other hosts
+     * @param elsewhere returns the task's arguments on another host
      */
     CallResolution ready(
             Module<?, ?> module,
@@ -295,11 +296,11 @@ final class CallBuilder<A extends Record> {
         if (args.isEmpty()) {
             return new CallResolution.Wrong(problems.sorted().getFirst());
         }
-        // Each source brings a module together with its own spec.
+        // Safe: a module source always pairs a module with its own spec.
         @SuppressWarnings("unchecked")
-        Module<A, ?> own = (Module<A, ?>) module;
+        Module<A, ?> typed = (Module<A, ?>) module;
         return ready(
-                own,
+                typed,
                 new ModuleCall<>(
                         args.get(),
                         judged,

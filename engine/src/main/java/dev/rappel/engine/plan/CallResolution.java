@@ -17,18 +17,18 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Supplier;
 
-/** A task on a host, or one turn of its loop there, as far as it can be worked out now. */
+/** The result of resolving one task iteration on a host with the values known so far. */
 public sealed interface CallResolution {
     /**
-     * A call that can be made.
+     * A fully resolved call.
      *
      * @param <A> the module's arguments
      * @param <S> the module's state
      * @param title the task's name on this host
-     * @param on the host on which it is done, another one where it is delegated
-     * @param changedEarlier whether it changed something in the run that is resumed
-     * @param arguments gives a digest of the arguments, without their secrets
-     * @param finished the change that it finished in the run that is resumed
+     * @param on the host to run on, which is the delegate for a delegated task
+     * @param changedEarlier whether the task changed something in the run being resumed
+     * @param arguments supplies a digest of the arguments, excluding secrets
+     * @param finished the change that the task completed in the run being resumed
      */
     record Ready<A extends Record, S>(
             Module<A, S> module,
@@ -40,21 +40,21 @@ public sealed interface CallResolution {
             Supplier<String> arguments,
             Optional<FinishedChange> finished)
             implements CallResolution {
-        /** Observes the state that a call is about. */
+        /** Observes the state that a call manages. */
         @FunctionalInterface
         public interface Observer<A extends Record, S> {
             S observe(ModuleCall<A> call) throws Failure, InterruptedException;
         }
 
-        /** A call whose acts are done, and the state after them. */
+        /** A call whose acts have completed, and the resulting state. */
         public record Recalled<A extends Record, S>(Ready<A, S> ready, S state) {}
 
         /**
-         * Checks whether the resumed run has left nothing to do here. The module sees what its acts
-         * returned then, exactly as if they had just ended.
+         * Checks whether the run being resumed already completed this call. The module receives the
+         * recorded results of its acts, as if they had just ended.
          *
          * @param earlier the acts of this run on the host so far
-         * @return empty if the task is to be observed and done like any other
+         * @return empty if the task must be observed and run normally
          */
         public Optional<Recalled<A, S>> recall(List<Act> earlier, Observer<A, S> observer)
                 throws Failure, InterruptedException {
@@ -76,12 +76,12 @@ public sealed interface CallResolution {
                     : Optional.empty();
         }
 
-        /** Returns this call without the memory of its finished change, for a retry. */
+        /** Returns this call without its recorded change, for a retry. */
         public Ready<A, S> withoutFinished() {
             return with(call, Optional.empty());
         }
 
-        /** Returns this call with what the resumed run recorded of it. */
+        /** Returns this call with the result and change recorded by the run being resumed. */
         Ready<A, S> resuming(Optional<Value.Fields> result, Optional<FinishedChange> change) {
             return with(result.map(call::resuming).orElse(call), change);
         }
@@ -90,18 +90,21 @@ public sealed interface CallResolution {
             return new Ready<>(module, other, title, on, rights, changedEarlier, arguments, change);
         }
 
-        /** The observation of the state that it is about. */
+        /** Returns how to observe the state that this call manages. */
         ObservationMethod<S> observe() {
             return module.observe(call);
         }
 
-        /** Whether what this act interrupted may be interrupted once more, to take it back. */
+        /**
+         * Checks whether the service that this act interrupted may be interrupted again for a
+         * rollback.
+         */
         public GuardVerdict guardBack(HostAccess host, Act act)
                 throws Failure, InterruptedException {
             return module.guardUndo(host, call, act);
         }
 
-        /** The reason why a script of its rollback failed. */
+        /** Explains why a rollback script failed. */
         public String whyNotBack(ScriptResult reply) {
             return module.undoFailure(reply);
         }
@@ -110,18 +113,18 @@ public sealed interface CallResolution {
             return module.mayChangeHost(call);
         }
 
-        /** Whether these acts of it may change more on its host than they say. */
+        /** Whether these acts may have side effects on the host that they do not declare. */
         public boolean changesAnything(List<Act> acts) {
             return module.changesAnything(call, acts);
         }
     }
 
-    /** A condition is false; {@code condition} as the user wrote it. */
+    /** A skipped call; {@code condition} is the false condition as the user wrote it. */
     record Skipped(String condition) implements CallResolution {}
 
-    /** A call that depends on names without a value yet; happens only in a plan. */
+    /** A call that depends on variables with no value yet; expected only during planning. */
     record Later(SequencedSet<String> names) implements CallResolution {}
 
-    /** An argument cannot be worked out on this host. */
+    /** A call with an expression or argument that cannot be evaluated on this host. */
     record Wrong(Diagnostic diagnostic) implements CallResolution {}
 }

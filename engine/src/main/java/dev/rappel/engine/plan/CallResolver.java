@@ -35,50 +35,48 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/**
- * Turns tasks into calls of modules: everything that is worked out before a host is asked. Safe for
- * many threads.
- */
+/** Resolves tasks into module calls without contacting any host. Thread-safe. */
 public final class CallResolver {
 
     private static final String ROOT = "root";
 
     private final Modules modules;
     private final Map<String, ConnectionSettings> connections;
-    private final boolean becomeAnyway;
+    private final boolean becomeByDefault;
     private final KnownSecrets secrets;
     private final List<Play> plays;
     private final ResumedTasks resumed;
 
-    /** The hosts for which a task changed something in the run that is resumed. */
-    private final IdentityHashMap<Task, Set<String>> earlier = new IdentityHashMap<>();
+    /** The hosts that each task changed in the run being resumed. */
+    private final IdentityHashMap<Task, Set<String>> changedEarlier = new IdentityHashMap<>();
 
     private final LocalFileDigestCache contents = new LocalFileDigestCache();
-    private final Map<String, Module<?, ?>> made = new ConcurrentHashMap<>();
+    private final Map<String, Module<?, ?>> instances = new ConcurrentHashMap<>();
     private final Map<SourceSpan, CallBuilder.Decoded> decoded = new ConcurrentHashMap<>();
 
     /**
-     * @param connections of every host that takes part, by name
-     * @param becomeAnyway whether tasks that say nothing of it run as another user
-     * @param secrets learns of every secret that goes into a call
+     * @param connections the connection settings of every participating host, by name
+     * @param becomeByDefault whether tasks without their own {@code become} setting escalate
+     *     privileges
+     * @param secrets receives every secret that goes into a call
      */
     public CallResolver(
             Modules modules,
             Map<String, ConnectionSettings> connections,
-            boolean becomeAnyway,
+            boolean becomeByDefault,
             KnownSecrets secrets) {
-        this(modules, connections, becomeAnyway, secrets, List.of(), Set.of(), ResumeState.NONE);
+        this(modules, connections, becomeByDefault, secrets, List.of(), Set.of(), ResumeState.NONE);
     }
 
     /**
-     * @param playbooks those that are run
-     * @param changes what the run that is resumed has changed
-     * @param resumed what else its journal recorded
+     * @param playbooks the playbooks to run
+     * @param changes the changes made by the run being resumed
+     * @param resumed the remaining state from that run's journal
      */
     public CallResolver(
             Modules modules,
             Map<String, ConnectionSettings> connections,
-            boolean becomeAnyway,
+            boolean becomeByDefault,
             KnownSecrets secrets,
             List<Playbook> playbooks,
             Set<EarlierChange> changes,
@@ -87,11 +85,13 @@ public final class CallResolver {
         for (EarlierChange change : changes) {
             change.in(plays)
                     .ifPresent(task ->
-                            earlier.computeIfAbsent(task, _ -> new HashSet<>()).add(change.host()));
+                            changedEarlier
+                                    .computeIfAbsent(task, _ -> new HashSet<>())
+                                    .add(change.host()));
         }
         this.modules = modules;
         this.connections = Map.copyOf(connections);
-        this.becomeAnyway = becomeAnyway;
+        this.becomeByDefault = becomeByDefault;
         this.secrets = secrets;
         List<ResumeState.TaskResult> phases =
                 resumed.results().stream()
@@ -103,21 +103,21 @@ public final class CallResolver {
         this.resumed = new ResumedTasks(plays, new ResumeState(resumed.finished(), phases));
     }
 
-    /** What the calls know of the run that is resumed. */
+    /** Returns the state of the run being resumed. */
     public ResumeState resumeState() {
         return resumed.state();
     }
 
     private Module<?, ?> module(ModuleSpec<?> spec) {
-        return made.computeIfAbsent(spec.name(), _ -> modules.module(spec));
+        return instances.computeIfAbsent(spec.name(), _ -> modules.module(spec));
     }
 
     /** How to reach a service on a host. */
     record Client(ServiceClient service, RunAs rights) {}
 
     /**
-     * The distinct clients in a host's tasks, whatever their conditions, as far as their arguments
-     * are known before a run.
+     * Returns the distinct service clients in a host's tasks, ignoring conditions. Tasks whose
+     * arguments are unknown before the run are left out.
      */
     List<Client> clients(Host host) {
         SequencedMap<ServiceClient, Client> clients = new LinkedHashMap<>();
@@ -146,9 +146,9 @@ public final class CallResolver {
         return List.copyOf(clients.values());
     }
 
-    /** Whether a task changed something for a host in the run that is resumed. */
+    /** Whether a task changed a host in the run being resumed. */
     boolean isChangedEarlier(Task task, String host) {
-        return earlier.getOrDefault(task, Set.of()).contains(host);
+        return changedEarlier.getOrDefault(task, Set.of()).contains(host);
     }
 
     /** The modules and service guards that tasks are resolved against. */
@@ -161,7 +161,7 @@ public final class CallResolver {
         return secrets;
     }
 
-    /** A module that tells a fact of a host, for those who miss it. */
+    /** Returns a module that publishes a fact, to suggest when the fact is undefined. */
     Optional<String> publisher(String fact) {
         return modules.names().stream()
                 .filter(name ->
@@ -171,37 +171,37 @@ public final class CallResolver {
                 .findFirst();
     }
 
-    /** One turn of a task on a host. */
+    /** One iteration of a task on a host. */
     @FunctionalInterface
     public interface Turn {
         /**
-         * Resolves the turn; done when it begins, because the turns before it may have set
+         * Resolves the iteration. Call this when it starts, because earlier iterations may set
          * variables.
          *
-         * @param seen what is known on the host from earlier tasks and turns
+         * @param learned the values set on the host by earlier tasks and iterations
          */
-        CallResolution prepare(NameBindings seen);
+        CallResolution prepare(NameBindings learned);
     }
 
     /**
-     * The turns of a task on a host, one for each element of its loop; without a loop one.
+     * Returns a task's iterations on a host: one per loop item, or a single one without a loop.
      *
-     * @param seen what is known on the host from earlier tasks
+     * @param learned the values set on the host by earlier tasks
      */
-    public List<Turn> turns(Play play, Task task, Host host, NameBindings seen) {
+    public List<Turn> turns(Play play, Task task, Host host, NameBindings learned) {
         Function<NameBindings, TaskEvaluation> with =
                 now -> new TaskEvaluation(play, task, host, now);
         Function<CallResolution, List<Turn>> unlessSkipped =
                 reason ->
                         List.of(now -> with.apply(now).withUnknownItem().skipped().orElse(reason));
-        return switch (with.apply(seen).loop().orElse(null)) {
-            case null -> List.of(now -> turn(play, task, host, 0, now));
+        return switch (with.apply(learned).loop().orElse(null)) {
+            case null -> List.of(now -> resolve(play, task, host, 0, now));
             case EvaluationResult.Known(Value value) -> {
                 List<Value> items = TaskEvaluation.elements(value);
                 yield IntStream.range(0, items.size())
                         .<Turn>mapToObj(i ->
                                 now ->
-                                        turn(
+                                        resolve(
                                                 play,
                                                 task,
                                                 host,
@@ -216,7 +216,7 @@ public final class CallResolver {
         };
     }
 
-    /** The task's title on a host, with what is known. */
+    /** Returns the task's title, with its template rendered if possible. */
     public static String title(Task task, NameBindings names) {
         if (task.name().isEmpty()) {
             return task.module().name();
@@ -232,24 +232,30 @@ public final class CallResolver {
         };
     }
 
-    private CallResolution turn(Play play, Task task, Host host, int turn, NameBindings seen) {
-        NameBindings names = play.names().bindings(host, task.vars(), seen, secrets::add);
-        Optional<CallResolution> hindrance =
-                IncludeConditionEvaluator.hindrance(play, task, host, seen)
+    private CallResolution resolve(
+            Play play, Task task, Host host, int iteration, NameBindings learned) {
+        NameBindings names = play.names().bindings(host, task.vars(), learned, secrets::add);
+        Optional<CallResolution> blocker =
+                IncludeConditionEvaluator.hindrance(play, task, host, learned)
                         .or(() -> ConditionEvaluator.hindrance(task.when(), names));
-        if (hindrance.isPresent()) {
-            return hindrance.get();
+        if (blocker.isPresent()) {
+            return blocker.get();
         }
-        CallResolution resolution = turn(task.module(), play, task, host, seen, names);
+        CallResolution resolution = resolve(task.module(), play, task, host, learned, names);
         return resolution instanceof CallResolution.Ready<?, ?> ready
-                ? resuming(ready, task, host.name(), turn)
+                ? resuming(ready, task, host.name(), iteration)
                 : resolution;
     }
 
     private CallResolution resuming(
-            CallResolution.Ready<?, ?> ready, Task task, String host, int turn) {
+            CallResolution.Ready<?, ?> ready, Task task, String host, int iteration) {
         Optional<FinishedChange> finished =
-                resumed.finished(task, host, turn, secrets.mask(ready.title()), ready.arguments())
+                resumed.finished(
+                                task,
+                                host,
+                                iteration,
+                                secrets.mask(ready.title()),
+                                ready.arguments())
                         .filter(_ -> !ready.module().repeatsOnResume())
                         // Journals hold no secrets, so later tasks would get a mask instead of the
                         // result.
@@ -262,12 +268,12 @@ public final class CallResolver {
                 || new ValueJson(secrets).write(result).toString().contains(SecretMasker.MASK);
     }
 
-    private <A extends Record> CallResolution turn(
+    private <A extends Record> CallResolution resolve(
             ModuleSpec<A> spec,
             Play play,
             Task task,
             Host host,
-            NameBindings seen,
+            NameBindings learned,
             NameBindings names) {
         CallBuilder<A> builder = arguments(spec, task, names);
         SequencedSet<String> unknown = new TreeSet<>(builder.unknown());
@@ -307,7 +313,10 @@ public final class CallResolver {
                                         .map(h ->
                                                 play.names()
                                                         .bindings(
-                                                                h, task.vars(), seen, secrets::add))
+                                                                h,
+                                                                task.vars(),
+                                                                learned,
+                                                                secrets::add))
                                         .flatMap(own ->
                                                 arguments(spec, task, own).arguments(task.span())));
     }
@@ -320,8 +329,8 @@ public final class CallResolver {
     }
 
     /**
-     * The users that a play's tasks surely act as on a host, as far as can be told beforehand; not
-     * those of tasks that have a condition or are delegated.
+     * Returns the users that a play's tasks are certain to run as on a host; conditional, delegated
+     * and {@code run_once} tasks are ignored.
      */
     public Set<RunAs> rights(Play play, Host host) {
         Set<RunAs> all = new LinkedHashSet<>();
@@ -351,7 +360,7 @@ public final class CallResolver {
         boolean wanted =
                 become.wanted()
                         .orElse(
-                                becomeAnyway
+                                becomeByDefault
                                         || connection
                                                 .map(ConnectionSettings::become)
                                                 .orElse(false));

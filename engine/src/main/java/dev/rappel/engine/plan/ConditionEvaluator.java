@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Conditions that must all be true. */
+/** Evaluates a list of conditions that must all be true. */
 public final class ConditionEvaluator {
     private ConditionEvaluator() {}
 
-    /** The first condition that is not true; empty when all are. */
+    /**
+     * Returns the outcome of the first condition that is false, unknown or invalid; empty if all
+     * are true.
+     */
     static Optional<CallResolution> hindrance(List<Expression> when, NameBindings names) {
         for (Expression condition : when) {
             switch (condition.evaluate(names)) {
@@ -37,7 +40,8 @@ public final class ConditionEvaluator {
     }
 
     /**
-     * The values that a condition reads, each as far as it is written, for people: without secrets.
+     * Returns the values that a condition reads, keyed by the paths written in it, with secrets
+     * masked for display.
      */
     public static Value.Fields seen(
             Expression condition, NameBindings names, KnownSecrets secrets) {
@@ -54,7 +58,7 @@ public final class ConditionEvaluator {
     }
 
     /**
-     * Masks a value before it is cut: nobody would know a secret in a part of a program's output.
+     * Masks a value before it is truncated, since a truncated secret would no longer be recognized.
      */
     private static Value masked(Value value, KnownSecrets secrets) {
         return UntypedDecoder.map(

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The hosts that tasks are done on in place of their own, as far as files alone can tell.
+ * The targets of {@code delegate_to} that can be determined without contacting any host.
  *
- * @param hosts by name, each with the first play that delegates to it
- * @param open the first play that delegates to hosts of which only a run can tell the names
+ * @param hosts the first play that delegates to each host, by host name
+ * @param open the first play with a target that is known only at run time
  */
 public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> open) {
     public DelegatedHosts {
@@ -29,7 +29,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
     }
 
     /**
-     * @param problems gets the names that the inventory does not have
+     * @param problems receives an error for each target that is not in the inventory
      */
     public static DelegatedHosts of(
             List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems) {
@@ -41,8 +41,9 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
                 told.learn(play);
                 for (Task task : play.tasks()) {
                     if (task.delegateTo().isPresent()) {
-                        boolean all = new Finding(play, task, inventory, told, problems).in(hosts);
-                        open = all ? open : open.or(() -> Optional.of(play));
+                        boolean complete =
+                                new Finding(play, task, inventory, told, problems).in(hosts);
+                        open = complete ? open : open.or(() -> Optional.of(play));
                     }
                 }
             }
@@ -50,7 +51,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
         return new DelegatedHosts(hosts, open);
     }
 
-    /** One task that is delegated. */
+    /** A delegated task. */
     private record Finding(
             Play play,
             Task task,
@@ -58,18 +59,18 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
             AssignedVariables told,
             DiagnosticCollector problems) {
 
-        /** Adds the hosts; whether these are all. */
+        /** Adds the task's targets to {@code hosts}; returns whether all of them are known. */
         boolean in(SequencedMap<String, Play> hosts) {
             SequencedMap<String, Host> unknown = new LinkedHashMap<>();
             boolean literal =
                     task.delegateTo().filter(TemplatedValue.Known.class::isInstance).isPresent();
-            boolean all = true;
+            boolean complete = true;
             for (Host host : Planner.doing(play, task, inventory)) {
                 List<EvaluationResult> names =
                         new TaskEvaluation(play, task, host, told.on(host.name())).delegates();
                 for (EvaluationResult to : names) {
                     if (!(to instanceof EvaluationResult.Known(Value.Scalar name))) {
-                        all = false;
+                        complete = false;
                     } else if (inventory.host(name.written()).isPresent()) {
                         hosts.putIfAbsent(name.written(), play);
                     } else {
@@ -84,8 +85,8 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
             unknown.forEach((name, host) ->
                     problems.add(
                             UnknownDelegateDiagnostic.named(name, place, inventory)
-                                    .note("that is what it comes to for `" + host.name() + "`")));
-            return all;
+                                    .note("evaluated for host `" + host.name() + "`")));
+            return complete;
         }
     }
 }

@@ -28,12 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Plays the planned disruptions through with the service guards, in the order in which a run would
- * perform them, and blocks those that a cluster could not survive. It remembers across plays which
- * members are left stopped.
+ * Simulates the planned disruptions against the service guards, in execution order, and blocks
+ * those that a cluster could not survive. Members left stopped are tracked across plays.
  *
- * <p>Where a task may start a stopped member without declaring it (a command, or a task that is
- * known later), the member is assumed to be back: the guard decides during the run.
+ * <p>If a task may start a stopped member without declaring it (a command, or a task that is known
+ * later), the member is assumed to be back: the guard decides during the run.
  */
 final class DisruptionPlanner {
     /** A planned call that interrupts or starts something. */
@@ -46,7 +45,7 @@ final class DisruptionPlanner {
         }
     }
 
-    /** Opens a host as a planned task sees it. */
+    /** Opens read-only access to a host for planning. */
     @FunctionalInterface
     interface Access {
         HostAccess to(String host, RunAs rights) throws Failure, InterruptedException;
@@ -82,7 +81,7 @@ final class DisruptionPlanner {
     /**
      * Returns the plan with the guards' findings: blocked tasks, the clusters, and leaders last.
      *
-     * @param calls by the host that they are for
+     * @param calls the disruptive calls, by the host that they are planned for
      */
     PlayPlan guard(
             PlayPlan plan,

@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A task that has changed something in a run that was stopped before it came to all tasks that ask
- * for that. Where the run is resumed the task finds nothing to do, and has changed something all
- * the same. It is known by its number: lines move when a mistake in the playbook is mended, and a
- * file may be included twice.
+ * A task that made a change in a run that stopped before all tasks that depend on the change had
+ * run. On resume the task has nothing to do but must still report {@code changed}. It is identified
+ * by index, because lines move when the playbook is fixed and a file may be included twice.
  *
- * @param host for which it was done
- * @param play the number of its play
- * @param task its number there
+ * @param host the host that the task ran for
+ * @param play the index of the play
+ * @param task the index of the task in its play
  */
 public record EarlierChange(String host, int play, int task) {
-    /** The task in the plays as they are now. */
+    /** Looks up the task in the current plays. */
     Optional<Task> in(List<Play> plays) {
         return plays.stream()
                 .skip(play)

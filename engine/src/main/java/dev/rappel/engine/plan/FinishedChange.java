@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A change whose acts all ended in the run that is resumed, and that was not rolled back.
+ * A change that the run being resumed completed and did not roll back.
  *
  * @param title the task's name on that host
  * @param arguments the digest of the task's arguments; empty if the journal predates it
@@ -29,7 +29,7 @@ public record FinishedChange(
         acts = List.copyOf(acts);
     }
 
-    /** Returns this change as it stands after a later task has started an act on its host. */
+    /** Returns this change, marked as reversed if a later act on its host undoes it. */
     public FinishedChange followedBy(Act later) {
         return acts.stream().anyMatch(act -> reverses(later, act))
                 ? new FinishedChange(host, play, task, turn, title, arguments, acts, done, true)

@@ -13,23 +13,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A host that knows the other hosts of its play. */
+/** Access to a host and to the other hosts of its partition. */
 public class HostAccessWithPeers implements HostAccess {
     private final HostAccess host;
-    private final Together together;
+    private final Together peers;
 
-    /** Gives the hosts that are changed together with one; reaches them only when asked. */
+    /** Supplies the hosts of a partition; they are connected lazily. */
     @FunctionalInterface
     public interface Together {
         List<HostAccess> hosts();
     }
 
-    public HostAccessWithPeers(HostAccess host, Together together) {
+    public HostAccessWithPeers(HostAccess host, Together peers) {
         this.host = host;
-        this.together = together;
+        this.peers = peers;
     }
 
-    /** Hosts that are changed together, each of which knows of the others. */
+    /** Returns access to each host of a partition, each with the same peers. */
     public static List<HostAccess> partitionHosts(Hosts hosts, List<String> names, RunAs rights) {
         return names.stream()
                 .<HostAccess>map(name ->
@@ -72,6 +72,6 @@ public class HostAccessWithPeers implements HostAccess {
 
     @Override
     public List<HostAccess> partitionHosts() {
-        return together.hosts();
+        return peers.hosts();
     }
 }

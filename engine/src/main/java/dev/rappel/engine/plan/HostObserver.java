@@ -4,11 +4,11 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 
-/** Observes hosts, in a plan and in a run alike. */
+/** Observes hosts, for both planning and running. */
 public final class HostObserver {
     private HostObserver() {}
 
-    /** Gives the host only when it is needed: not every module looks at one. */
+    /** Connects to the host lazily, as not every module needs it. */
     @FunctionalInterface
     public interface Host {
         HostAccess get() throws Failure, InterruptedException;
@@ -18,7 +18,7 @@ public final class HostObserver {
             throws Failure, InterruptedException {
         return switch (observation) {
             case ObservationMethod.Known<S>(S state) -> state;
-            case ObservationMethod.Direct<S>(var look) -> look.at(host.get());
+            case ObservationMethod.Direct<S>(var observer) -> observer.at(host.get());
             case ObservationMethod.Scripted<S>(var script, var reader) ->
                     reader.read(host.get().run(script));
         };

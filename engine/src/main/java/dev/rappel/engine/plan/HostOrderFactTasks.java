@@ -11,14 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the tasks whose facts decide a strategy's order, so that they can be asked again. */
+/**
+ * Finds the tasks whose facts decide a strategy's host order, so that the facts can be refreshed.
+ */
 public final class HostOrderFactTasks {
     private HostOrderFactTasks() {}
 
-    /** A task in its play. */
+    /** A task and its play. */
     public record Source(Play play, Task task) {}
 
-    /** The names in the expressions of a strategy. */
+    /** Returns the variables used by a strategy's {@code order} and {@code last}. */
     public static Set<String> names(Strategy strategy) {
         Set<String> names = new LinkedHashSet<>();
         Stream.of(strategy.order(), strategy.last())
@@ -29,10 +31,10 @@ public final class HostOrderFactTasks {
     }
 
     /**
-     * Finds, for each name, the last task for a host that registers it or whose module publishes
-     * it; each task once. Names of other origins, such as the inventory, have none.
+     * Finds, for each name, the last task on a host that registers it or whose module publishes it,
+     * without duplicates. Names from other sources, such as the inventory, are ignored.
      *
-     * @param plays the plays up to the one that rolls, that one included
+     * @param plays the plays up to and including the rolling one
      */
     public static List<Source> of(Set<String> names, List<Play> plays, String host) {
         Set<Source> found = new LinkedHashSet<>();
@@ -43,7 +45,7 @@ public final class HostOrderFactTasks {
                     continue;
                 }
                 for (Task task : play.tasks()) {
-                    if (tells(task, name)) {
+                    if (sets(task, name)) {
                         last = Optional.of(new Source(play, task));
                     }
                 }
@@ -53,7 +55,7 @@ public final class HostOrderFactTasks {
         return new ArrayList<>(found);
     }
 
-    private static boolean tells(Task task, String name) {
+    private static boolean sets(Task task, String name) {
         return task.register().filter(name::equals).isPresent()
                 || task.module().facts().stream().anyMatch(f -> f.name().equals(name));
     }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** The parts of a play that roll by themselves: its hosts, divided by a variable's value. */
+/** A play's hosts, grouped by the value of a variable into partitions that roll independently. */
 public final class HostPartitions {
     private static final String ALL = "";
 
@@ -18,12 +18,12 @@ public final class HostPartitions {
     private HostPartitions() {}
 
     /**
-     * @param seen what is known on each host, for a variable that a task sets
+     * @param seen the values that tasks have set, in case one of them sets the partition variable
      */
     public static HostPartitions of(Play play, Inventory inventory, LearnedValues seen) {
-        HostPartitions made = new HostPartitions();
+        HostPartitions result = new HostPartitions();
         for (String name : play.hosts()) {
-            String part =
+            String partition =
                     play.strategy()
                             .partition()
                             .flatMap(variable ->
@@ -38,21 +38,24 @@ public final class HostPartitions {
                                             ? scalar.written()
                                             : ALL)
                             .orElse(ALL);
-            made.parts.computeIfAbsent(part, _ -> new ArrayList<>()).add(name);
+            result.parts.computeIfAbsent(partition, _ -> new ArrayList<>()).add(name);
         }
-        return made;
+        return result;
     }
 
-    /** The names of the parts, in the order of their first hosts; one empty name for no parts. */
+    /**
+     * Returns the partition names in the order of their first hosts; a single empty name if the
+     * play is not partitioned.
+     */
     public List<String> names() {
         return List.copyOf(parts.keySet());
     }
 
-    public List<String> hosts(String part) {
-        return List.copyOf(parts.getOrDefault(part, List.of()));
+    public List<String> hosts(String partition) {
+        return List.copyOf(parts.getOrDefault(partition, List.of()));
     }
 
-    /** The hosts of the part that a host is in, itself included. */
+    /** Returns all hosts of the partition that contains {@code host}. */
     public List<String> together(String host) {
         return parts.values().stream()
                 .filter(p -> p.contains(host))

@@ -4,16 +4,16 @@ import dev.rappel.engine.playbook.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 
-/** Decides in which order hosts would go if they went now. */
+/** Orders hosts based on the values known so far. */
 @FunctionalInterface
 public interface HostSorter {
     /**
-     * @param hosts those that have not gone yet, in the play's order
+     * @param hosts the remaining hosts, in the play's order
      * @return the same hosts, the next one first
-     * @throws Failure of kind INVALID when the strategy's expressions have no value on a host
+     * @throws Failure of kind INVALID if the strategy's expressions cannot be evaluated on a host
      */
-    List<String> of(Play play, List<String> hosts, LearnedValues world) throws Failure;
+    List<String> of(Play play, List<String> hosts, LearnedValues values) throws Failure;
 
-    /** The order of the play. */
+    /** Keeps the play's order. */
     HostSorter AS_WRITTEN = (_, hosts, _) -> hosts;
 }

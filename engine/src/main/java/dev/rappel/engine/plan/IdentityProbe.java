@@ -12,7 +12,9 @@ import java.util.List;
  * their tasks.
  */
 public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts) {
-    /** The identities that a plan of these plays is bound to; none if it changes nothing. */
+    /**
+     * Returns the identities that a plan of these plays is bound to; none if it changes nothing.
+     */
     public List<HostIdentity> of(List<PlayPlan> plays, int forks)
             throws Failure, InterruptedException {
         boolean mayChange =
@@ -29,7 +31,7 @@ public record IdentityProbe(Inventory inventory, CallResolver calls, Hosts hosts
         return new Parallel(forks).map(names, this::on).stream().flatMap(List::stream).toList();
     }
 
-    /** The identities on one host. A service that does not answer has none. */
+    /** Returns the identities on one host, skipping services that do not respond. */
     public List<HostIdentity> on(String host) throws InterruptedException {
         List<HostIdentity> identities = new ArrayList<>();
         for (CallResolver.Client client : calls.clients(inventory.host(host).orElseThrow())) {

@@ -12,60 +12,61 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 
 /**
- * Decides which files of tasks are for a host. It is decided when the first of the tasks is due and
- * written down in the world, because the tasks may change what decided it.
+ * Evaluates the conditions of included task files per host. A condition is evaluated at the file's
+ * first task and stored in {@link LearnedValues}, because the file's own tasks may change its
+ * inputs.
  */
 public final class IncludeConditionEvaluator {
     private IncludeConditionEvaluator() {}
 
-    /** Decides over the files that begin with a task of a play, for one of its hosts. */
-    public static void enter(Play play, int task, Host host, LearnedValues world) {
-        List<String> within =
+    /** Evaluates, for one host, the includes that start at the given task. */
+    public static void enter(Play play, int task, Host host, LearnedValues values) {
+        List<String> enclosing =
                 task == 0
                         ? List.of()
                         : play.tasks().get(task - 1).includes().stream()
                                 .map(ConditionalInclude::id)
                                 .toList();
-        NameBindings seen = world.seen(host.name());
+        NameBindings seen = values.seen(host.name());
         for (ConditionalInclude include : play.tasks().get(task).includes()) {
-            if (!within.contains(include.id())) {
-                decide(play, include, host, world);
+            if (!enclosing.contains(include.id())) {
+                decide(play, include, host, values);
             }
             if (hindrance(play, include, host, seen).isPresent()) {
-                // Conditions in a file that is not for this host are not evaluated.
+                // Includes nested in a skipped file are not evaluated.
                 return;
             }
         }
     }
 
     private static void decide(
-            Play play, ConditionalInclude include, Host host, LearnedValues world) {
-        TrackedNameBindings earlier = new TrackedNameBindings(world.seen(host.name()));
-        Optional<CallResolution> hindrance = asked(play, include, host, earlier);
+            Play play, ConditionalInclude include, Host host, LearnedValues values) {
+        TrackedNameBindings earlier = new TrackedNameBindings(values.seen(host.name()));
+        Optional<CallResolution> blocker = evaluate(play, include, host, earlier);
         if (!earlier.used()) {
-            // It is the same each time.
+            // The condition uses no task results, so it need not be stored.
             return;
         }
-        if (hindrance.isEmpty()) {
-            world.put(host.name(), include.id(), new Value.Bool(true));
+        if (blocker.isEmpty()) {
+            values.put(host.name(), include.id(), new Value.Bool(true));
             return;
         }
-        switch (hindrance.get()) {
+        switch (blocker.get()) {
             case CallResolution.Skipped(String condition) ->
-                    world.put(host.name(), include.id(), new Value.Bool(false, condition));
-            case CallResolution.Later _ -> world.later(host.name(), include.id());
-            // The task meets it again, and tells it.
-            default -> world.put(host.name(), include.id(), new Value.Nothing());
+                    values.put(host.name(), include.id(), new Value.Bool(false, condition));
+            case CallResolution.Later _ -> values.later(host.name(), include.id());
+            // The task evaluates the condition again and reports the error.
+            default -> values.put(host.name(), include.id(), new Value.Nothing());
         }
     }
 
-    private static Optional<CallResolution> asked(
+    private static Optional<CallResolution> evaluate(
             Play play, ConditionalInclude include, Host host, NameBindings seen) {
         return ConditionEvaluator.hindrance(
                 include.when(), play.names().bindings(host, include.vars(), seen));
     }
 
-    /** The reason why a task is not done on a host because of the files that it is in. */
+    /** Returns why the enclosing includes prevent a task from running on a host, if they do. */
     static Optional<CallResolution> hindrance(Play play, Task task, Host host, NameBindings seen) {
         return task.includes().stream()
                 .flatMap(include -> hindrance(play, include, host, seen).stream())
@@ -73,34 +74,34 @@ public final class IncludeConditionEvaluator {
     }
 
     /**
-     * The host that does a task with {@code run_once}: the first that its files are for, else the
-     * first of all.
+     * Picks the host for a {@code run_once} task: the first that its includes do not skip, or else
+     * the first host.
      */
-    public static Host once(Play play, Task task, List<Host> hosts, LearnedValues world) {
+    public static Host once(Play play, Task task, List<Host> hosts, LearnedValues values) {
         if (task.includes().isEmpty()) {
             return hosts.getFirst();
         }
         return hosts.stream()
-                .filter(host -> !isLeftOut(play, task, host, world.seen(host.name())))
+                .filter(host -> !isSkipped(play, task, host, values.seen(host.name())))
                 .findFirst()
                 .orElseGet(hosts::getFirst);
     }
 
-    private static boolean isLeftOut(Play play, Task task, Host host, NameBindings seen) {
+    private static boolean isSkipped(Play play, Task task, Host host, NameBindings seen) {
         return hindrance(play, task, host, seen)
                 .filter(CallResolution.Skipped.class::isInstance)
                 .isPresent();
     }
 
     /**
-     * Whether the name that a task registers keeps the value that it has: a file that is not for a
-     * host leaves everything there as it was.
+     * Whether the task's {@code register} variable keeps its existing value: a skipped include must
+     * not overwrite variables.
      */
     public static boolean keep(Play play, Task task, Host host, NameBindings seen) {
         return task.register()
                         .filter(n -> !(seen.find(n) instanceof NameBindings.Absent))
                         .isPresent()
-                && isLeftOut(play, task, host, seen);
+                && isSkipped(play, task, host, seen);
     }
 
     private static Optional<CallResolution> hindrance(
@@ -110,25 +111,28 @@ public final class IncludeConditionEvaluator {
                     truth ? Optional.empty() : Optional.of(new CallResolution.Skipped(condition));
             case NameBindings.Unknown _ ->
                     Optional.of(new CallResolution.Later(unknown(include, seen)));
-            default -> asked(play, include, host, seen);
+            default -> evaluate(play, include, host, seen);
         };
     }
 
-    /** Some of it may be known by now, and does not matter any more. */
+    /**
+     * Returns the variables to report as unknown. Some may have a value by now, which no longer
+     * affects the include.
+     */
     private static SequencedSet<String> unknown(ConditionalInclude include, NameBindings seen) {
         SequencedSet<String> names = new TreeSet<>();
         include.when().forEach(c -> names.addAll(c.names()));
-        SequencedSet<String> told = new TreeSet<>(names);
-        told.removeIf(name -> seen.find(name) instanceof NameBindings.Absent);
-        return told.isEmpty() ? names : told;
+        SequencedSet<String> assigned = new TreeSet<>(names);
+        assigned.removeIf(name -> seen.find(name) instanceof NameBindings.Absent);
+        return assigned.isEmpty() ? names : assigned;
     }
 
-    /** Whether a condition beside {@code import_playbook} is false for a host now. */
-    public static boolean skipsPlay(Play play, Host host, LearnedValues world) {
+    /** Whether a condition on {@code import_playbook} is currently false for a host. */
+    public static boolean skipsPlay(Play play, Host host, LearnedValues values) {
         return !play.importConditions().isEmpty()
                 && ConditionEvaluator.hindrance(
                                 play.importConditions(),
-                                play.names().bindings(host, List.of(), world.seen(host.name())))
+                                play.names().bindings(host, List.of(), values.seen(host.name())))
                         .filter(CallResolution.Skipped.class::isInstance)
                         .isPresent();
     }

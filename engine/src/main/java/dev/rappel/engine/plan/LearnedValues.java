@@ -7,34 +7,34 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Values that tasks have set on each host so far: registered results, facts, variables. Safe for
- * many threads.
+ * The values that tasks have set on each host so far: registered results, facts and variables.
+ * Thread-safe.
  */
 public final class LearnedValues {
     private final Map<String, Map<String, NameBindings.Bound>> hosts = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
 
-    /** The number of changes so far; while it is the same, so are all values. */
+    /** Returns a modification count, for detecting that values have changed. */
     long changes() {
         return changes.get();
     }
 
-    /** The names of a host, each with its value at the time it is read. */
+    /** Returns a live view of a host's values. */
     public NameBindings seen(String host) {
         Map<String, NameBindings.Bound> known = of(host);
         return name -> known.getOrDefault(name, new NameBindings.Absent());
     }
 
     public void put(String host, String name, Value value) {
-        know(host, name, new NameBindings.Known(value));
+        bind(host, name, new NameBindings.Known(value));
     }
 
-    /** The name gets a value on this host, but not before something has been done. */
+    /** Marks a variable as unknown until its task has run on the host. */
     public void later(String host, String name) {
-        know(host, name, new NameBindings.Unknown());
+        bind(host, name, new NameBindings.Unknown());
     }
 
-    private void know(String host, String name, NameBindings.Bound bound) {
+    private void bind(String host, String name, NameBindings.Bound bound) {
         of(host).put(name, bound);
         changes.incrementAndGet();
     }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Hashes local files, each once; they are taken not to change while a command runs. */
+/** Caches the hashes of local files, which are assumed not to change while a command runs. */
 public final class LocalFileDigestCache {
     private final Map<Path, FileContent.Local> known = new ConcurrentHashMap<>();
 

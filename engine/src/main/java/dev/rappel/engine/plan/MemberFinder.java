@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
-/** Asks every service guard which of its members a disruption in a play takes down. */
+/** Queries every service guard for the members that a disruption in a play takes down. */
 public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
 
     /** The members that an act of a task takes down; none if the play allows an outage. */

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * Files of this machine that tasks name by variables, such as a release that is given with {@code
- * -e}: one that is missing is told before any host is spoken to. What depends on hosts, or on
- * earlier tasks, is left to the plan.
+ * Reports missing local files that tasks name through variables, such as a release passed with
+ * {@code -e}, before any host is contacted. Paths that depend on facts or earlier tasks are checked
+ * during planning.
  */
 public final class MissingLocalFileCheck {
     private final Inventory inventory;
@@ -39,29 +39,27 @@ public final class MissingLocalFileCheck {
         this.inventory = inventory;
     }
 
-    /**
-     * Each missing file once, with all places that name it: errors where it is about to be used.
-     */
+    /** Returns one error per missing file, listing every place that refers to it. */
     public static List<Diagnostic> missing(List<Playbook> playbooks, Inventory inventory) {
-        MissingLocalFileCheck ahead = new MissingLocalFileCheck(inventory);
+        MissingLocalFileCheck check = new MissingLocalFileCheck(inventory);
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
-                ahead.told.learn(play);
-                play.tasks().forEach(task -> ahead.task(play, task));
+                check.told.learn(play);
+                play.tasks().forEach(task -> check.task(play, task));
             }
         }
         List<Diagnostic> all = new ArrayList<>();
-        ahead.missing.forEach((path, places) -> all.add(told(path, places)));
+        check.missing.forEach((path, places) -> all.add(diagnostic(path, places)));
         return all;
     }
 
-    private static Diagnostic told(String path, SequencedMap<SourceSpan, TemplatedValue> places) {
+    private static Diagnostic diagnostic(
+            String path, SequencedMap<SourceSpan, TemplatedValue> places) {
         Diagnostic told =
-                CallBuilder.unreadable(
-                        path, places.firstEntry().getValue(), "there is no such file");
+                CallBuilder.unreadable(path, places.firstEntry().getValue(), "no such file");
         for (SourceSpan place : places.keySet()) {
             if (!place.equals(places.firstEntry().getKey())) {
-                told = told.related(place, "and here");
+                told = told.related(place, "also used here");
             }
         }
         return told;

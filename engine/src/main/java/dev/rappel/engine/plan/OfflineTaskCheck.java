@@ -21,15 +21,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Works tasks out as far as files alone can tell, so that what cannot become a call is told before
- * any host is spoken to, and not in the middle of a run.
+ * Resolves tasks as far as possible offline, so that invalid ones are reported before any host is
+ * contacted rather than in the middle of a run.
  */
 public final class OfflineTaskCheck {
     /**
-     * The number of hosts to check: mistakes are mostly the same on all, and the plan finds the
+     * The number of hosts to check: most errors are the same on all hosts, and planning finds the
      * rest.
      */
-    private static final int HOSTS = 20;
+    private static final int MAX_HOSTS = 20;
 
     private final CallResolver calls;
     private final Inventory inventory;
@@ -43,45 +43,45 @@ public final class OfflineTaskCheck {
     }
 
     /**
-     * Diagnostics of tasks that fail whatever the hosts will say, each task once.
+     * Returns one diagnostic for each task that is invalid regardless of host state.
      *
-     * @param secrets those that the calls learn of
+     * @param secrets the secrets that {@code calls} registers
      */
     public static List<Diagnostic> wrong(
             List<Playbook> playbooks,
             CallResolver calls,
             Inventory inventory,
             KnownSecrets secrets) {
-        OfflineTaskCheck ahead = new OfflineTaskCheck(calls, inventory, secrets);
-        List<Diagnostic> wrong = new ArrayList<>();
+        OfflineTaskCheck check = new OfflineTaskCheck(calls, inventory, secrets);
+        List<Diagnostic> invalid = new ArrayList<>();
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
-                ahead.told.learn(play);
+                check.told.learn(play);
                 play.tasks().stream()
                         .filter(task -> !takesFile(task))
-                        .forEach(task -> ahead.wrong(play, task).ifPresent(wrong::add));
+                        .forEach(task -> check.wrong(play, task).ifPresent(invalid::add));
                 play.strategy().guard().stream()
-                        .flatMap(task -> ahead.changes(play, task).stream())
-                        .forEach(wrong::add);
+                        .flatMap(task -> check.changes(play, task).stream())
+                        .forEach(invalid::add);
             }
         }
-        return wrong;
+        return invalid;
     }
 
-    /** The diagnostic of a guard's task that would change a host. */
+    /** Returns an error if a guard task may change a host. */
     private Optional<Diagnostic> changes(Play play, Task task) {
         return play.hosts().stream()
                 .limit(1)
                 .flatMap(name -> inventory.host(name).stream())
                 .flatMap(host ->
                         calls.turns(play, task, host, told.on(host.name())).stream()
-                                .map(turn -> turn.prepare(told.on(host.name()))))
+                                .map(iteration -> iteration.prepare(told.on(host.name()))))
                 .filter(call -> call instanceof CallResolution.Ready<?, ?> r && r.mayChangeHost())
                 .findFirst()
                 .map(_ ->
                         Diagnostic.error(
                                         PlaybookErrorCode.STRATEGY,
-                                        "a guard only reads, and this task may change the host",
+                                        "guard tasks must be read-only, but this task may change the host",
                                         task.span())
                                 .help(
                                         "use `uri`, `assert` or `stat`, or `command` with"
@@ -89,8 +89,8 @@ public final class OfflineTaskCheck {
     }
 
     /**
-     * Whether a task sends a file. These are left out: reading a large one takes longer than all
-     * else, and another check looks whether it exists.
+     * Whether a task uploads a file. Such tasks are skipped: hashing a large file is slow, and
+     * {@link MissingLocalFileCheck} verifies that it exists.
      */
     private static boolean takesFile(Task task) {
         return task.arguments().keySet().stream()
@@ -101,7 +101,7 @@ public final class OfflineTaskCheck {
 
     private Optional<Diagnostic> wrong(Play play, Task task) {
         return Planner.doing(play, task, inventory).stream()
-                .limit(HOSTS)
+                .limit(MAX_HOSTS)
                 .flatMap(host -> wrong(play, task, host).stream())
                 .findFirst();
     }
@@ -109,28 +109,28 @@ public final class OfflineTaskCheck {
     private Optional<Diagnostic> wrong(Play play, Task task, Host host) {
         NameBindings seen = told.on(host.name());
         return calls.turns(play, task, host, seen).stream()
-                .map(turn -> turn.prepare(seen))
+                .map(iteration -> iteration.prepare(seen))
                 .filter(CallResolution.Wrong.class::isInstance)
-                .map(wrong -> ((CallResolution.Wrong) wrong).diagnostic())
+                .map(invalid -> ((CallResolution.Wrong) invalid).diagnostic())
                 .filter(diagnostic -> diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE)
-                // Where it is shown nothing is masked; the plan tells it too.
+                // These diagnostics are printed unmasked; the plan reports this one instead.
                 .filter(d -> !secrets.occurIn(d.title()))
                 .findFirst()
                 .map(diagnostic -> on(play, task, host, diagnostic));
     }
 
-    private Diagnostic on(Play play, Task task, Host host, Diagnostic wrong) {
+    private Diagnostic on(Play play, Task task, Host host, Diagnostic invalid) {
         NameBindings names = play.names().bindings(host, task.vars(), told.on(host.name()));
         Set<String> used = new TreeSet<>();
         task.conditions().forEach(condition -> used.addAll(condition.names()));
         task.arguments().values().stream()
                 .filter(input -> !(input instanceof TemplatedValue.Offered))
                 .forEach(input -> used.addAll(TemplatedValueEvaluator.names(input)));
-        Diagnostic noted = wrong.note("on `" + host.name() + "`");
+        Diagnostic noted = invalid.note("on `" + host.name() + "`");
         for (String name : used) {
             if (names.find(name) instanceof NameBindings.Absent && !name.equals("item")) {
-                String who = calls.publisher(name).map(m -> ": `" + m + "` does").orElse("");
-                noted = noted.note("no selected task sets `" + name + "` there" + who);
+                String hint = calls.publisher(name).map(m -> ": `" + m + "` sets it").orElse("");
+                noted = noted.note("no selected task sets `" + name + "` on that host" + hint);
             }
         }
         return noted;

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The work of a run as pure data, which is shown, saved, approved and compared.
+ * The work of a run as plain data that can be shown, saved, approved and compared.
  *
- * @param id short and easy to say, such as {@code 7K3}
+ * @param id a short identifier, such as {@code 7K3}
  * @param made when the hosts were observed
- * @param asked what was asked for: enough to read the same files again
- * @param files the SHA-256 of every local file that took part, by absolute path, sorted
- * @param plays in the order in which they run
- * @param identities the service instances that it is bound to
- * @param resumed what it knows of the run that it resumes
+ * @param asked the command-line request, sufficient to read the same files again
+ * @param files the SHA-256 of every local file used, sorted by absolute path
+ * @param plays the plays in execution order
+ * @param identities the service instances that the plan is bound to
+ * @param resumed the state of the run being resumed
  * @param legacy whether it was saved by a version that recorded neither identities nor the details
  *     of acts
  */
@@ -42,10 +42,10 @@ public record Plan(
         this(id, made, asked, files, plays, List.of(), ResumeState.NONE, false);
     }
 
-    /** A local file that took part. */
+    /** A local file used by the plan. */
     public record FileHash(String path, String sha256) {}
 
-    /** Every outlook of every task on every host, in order. */
+    /** Returns the outcomes of all tasks on all hosts, in order. */
     public Stream<PlannedOutcome> outlooks() {
         return plays.stream()
                 .flatMap(p -> p.tasks().stream())
@@ -53,19 +53,19 @@ public record Plan(
                 .flatMap(o -> o.turns().stream());
     }
 
-    /** Whether a run would change anything, as far as can be told now. */
+    /** Whether a run is known to change anything. */
     public boolean changes() {
         return outlooks().anyMatch(PlannedOutcome::changes);
     }
 
-    /** Whether something stands in the way, so that a run would be refused. */
+    /** Whether any task is blocked, in which case a run is refused. */
     public boolean blocked() {
         return outlooks().anyMatch(PlannedOutcome.Blocked.class::isInstance);
     }
 
     /**
-     * Describes each host that now belongs to a service instance that this plan does not know.
-     * Moving a host between the instances that it knows may be the plan's own work.
+     * Describes each host that now belongs to a service instance not recorded in this plan. Moves
+     * between recorded instances are ignored, as the plan itself may cause them.
      */
     public List<String> replacements(List<HostIdentity> now) {
         return now.stream()

@@ -27,11 +27,10 @@ public final class PlanDifference {
     }
 
     /**
-     * One line for each difference; empty if whoever approved {@code saved} has approved {@code
-     * now}.
+     * Returns one line per difference; empty if approving {@code saved} also approves {@code now}.
      */
     public static List<String> of(Plan saved, Plan now, KnownSecrets secrets) {
-        // Secrets are not saved, so both plans are compared in their written form.
+        // Secrets are not saved, so compare both plans in their serialized form.
         PlanJson json = new PlanJson(secrets);
         Plan before = PlanJson.read(json.write(saved));
         Plan after = PlanJson.read(json.write(now));
@@ -62,7 +61,10 @@ public final class PlanDifference {
         unused.forEach(file -> lines.add(file.path() + " is no longer used"));
     }
 
-    /** The same file in another directory, as the shipped playbooks of another installation are. */
+    /**
+     * Whether this is the same file in another directory, such as a shipped playbook of another
+     * installation.
+     */
     private static boolean isMoved(Plan.FileHash old, Plan.FileHash file) {
         return old.sha256().equals(file.sha256())
                 && Objects.equals(
@@ -101,7 +103,7 @@ public final class PlanDifference {
 
     private void comparePlays(List<PlayPlan> saved, List<PlayPlan> now) {
         if (saved.size() != now.size()) {
-            lines.add("the playbook has other plays");
+            lines.add("the playbook has a different number of plays");
             return;
         }
         for (int i = 0; i < now.size(); i++) {
@@ -112,11 +114,11 @@ public final class PlanDifference {
     private void comparePlay(PlayPlan before, PlayPlan after) {
         String play = "play \"" + after.title() + "\"";
         if (!Set.copyOf(before.hosts()).equals(Set.copyOf(after.hosts()))) {
-            lines.add(play + " has other hosts");
+            lines.add(play + " has different hosts");
             return;
         }
         if (before.tasks().size() != after.tasks().size()) {
-            lines.add(play + " has other tasks");
+            lines.add(play + " has different tasks");
             return;
         }
         if (after.allowsOutage() && !before.allowsOutage()) {
@@ -147,11 +149,14 @@ public final class PlanDifference {
             for (TaskPlan.HostOutlook outlook : task.outlooks()) {
                 if (!isApproved(before, after, t, outlook)) {
                     lines.add(
-                            outlook.host() + ": \"" + task.title() + "\" would do something else");
+                            outlook.host()
+                                    + ": \""
+                                    + task.title()
+                                    + "\" would make different changes");
                 }
             }
             if (before.tasks().get(t).outlooks().size() != task.outlooks().size()) {
-                lines.add("\"" + task.title() + "\" is for other hosts");
+                lines.add("\"" + task.title() + "\" applies to different hosts");
             }
         }
     }
@@ -171,14 +176,14 @@ public final class PlanDifference {
                         .filter(act -> !RoleApproval.covers(before, saved, host, act))
                         .toList();
         Predicate<List<PlannedOutcome>> approves =
-                turns -> {
-                    if (!turns.isEmpty()
-                            && turns.stream().allMatch(PlannedOutcome.Later.class::isInstance)) {
+                outcomes -> {
+                    if (!outcomes.isEmpty()
+                            && outcomes.stream().allMatch(PlannedOutcome.Later.class::isInstance)) {
                         return true;
                     }
                     // Legacy plans do not mark the acts that follow a role.
                     List<Act> planned =
-                            acts(turns).stream()
+                            acts(outcomes).stream()
                                     .filter(act ->
                                             !act.followsRole()
                                                     && roleActs.stream()
@@ -186,10 +191,11 @@ public final class PlanDifference {
                                                                     ActSignature.sameTarget(
                                                                             role, act)))
                                     .toList();
-                    return (isLater(turns) || !isLater(now.turns())) && areSame(planned, needed);
+                    return (isLater(outcomes) || !isLater(now.turns())) && areSame(planned, needed);
                 };
         if (saved.on(host).isEmpty()) {
-            // A run_once task goes to the first host of its batch, which may be another one by now.
+            // A run_once task runs on the first host of its batch, which may differ from the saved
+            // plan's.
             return saved.outlooks().stream().map(TaskPlan.HostOutlook::turns).anyMatch(approves);
         }
         if (approves.test(saved.turns(host))) {
@@ -204,12 +210,12 @@ public final class PlanDifference {
                         : !before.hosts().getLast().equals(after.hosts().getLast()));
     }
 
-    private static boolean isLater(List<PlannedOutcome> turns) {
-        return turns.stream().anyMatch(PlannedOutcome.Later.class::isInstance);
+    private static boolean isLater(List<PlannedOutcome> outcomes) {
+        return outcomes.stream().anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
-    private static List<Act> acts(List<PlannedOutcome> turns) {
-        return turns.stream().flatMap(turn -> turn.changingActs().stream()).toList();
+    private static List<Act> acts(List<PlannedOutcome> outcomes) {
+        return outcomes.stream().flatMap(outcome -> outcome.changingActs().stream()).toList();
     }
 
     private boolean areSame(List<Act> planned, List<Act> needed) {

@@ -19,15 +19,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 
-/** A plan in a file: readable by its owner alone, complete or not there. */
+/** Reads and writes plan files. They are written atomically and readable only by their owner. */
 public final class PlanFile {
-    private static final long LIMIT = 256L << 20;
+    private static final long MAX_BYTES = 256L << 20;
 
     private PlanFile() {}
 
-    /** Writes a plan; a file of that name is replaced in one step. */
+    /** Writes a plan, atomically replacing any existing file. */
     public static void write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
-        Path part = file.resolveSibling("." + file.getFileName() + ".part");
+        Path temp = file.resolveSibling("." + file.getFileName() + ".part");
         try {
             byte[] bytes =
                     (new ObjectMapper()
@@ -35,10 +35,10 @@ public final class PlanFile {
                                             .writeValueAsString(new PlanJson(secrets).write(plan))
                                     + "\n")
                             .getBytes(StandardCharsets.UTF_8);
-            Files.deleteIfExists(part);
+            Files.deleteIfExists(temp);
             try (FileChannel channel =
                     FileChannel.open(
-                            part,
+                            temp,
                             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                             PosixFilePermissions.asFileAttribute(
                                     PosixFilePermissions.fromString("rw-------")))) {
@@ -49,57 +49,58 @@ public final class PlanFile {
                 channel.force(true);
             }
             Files.move(
-                    part,
+                    temp,
                     file,
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            discard(part);
-            throw unwritten(file, e);
+            discard(temp);
+            throw writeFailure(file, e);
         }
     }
 
-    private static void discard(Path part) {
+    private static void discard(Path temp) {
         try {
-            Files.deleteIfExists(part);
+            Files.deleteIfExists(temp);
         } catch (IOException e) {
-            // It harms nobody, and the next plan of that name takes it away.
+            // Harmless: the next write to this path removes the temporary file.
         }
     }
 
-    /** The failure for a file that cannot be written; Java's message is its path alone. */
-    private static Failure unwritten(Path file, IOException e) {
+    /** Explains a failed write; the exception's own message is often just the path. */
+    private static Failure writeFailure(Path file, IOException e) {
         Failure failure =
                 Failure.of(Failure.Kind.REFUSED, "cannot write the plan to " + file).cause(e);
-        Path folder = file.toAbsolutePath().getParent();
+        Path directory = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
-            return failure.why("it is a folder")
-                    .help("name a file in it: --out " + file.resolve("plan.json"));
-        } else if (folder != null && !Files.isDirectory(folder)) {
-            return failure.why("there is no folder " + folder).help("make it: mkdir -p " + folder);
+            return failure.why("it is a directory")
+                    .help("specify a file: --out " + file.resolve("plan.json"));
+        } else if (directory != null && !Files.isDirectory(directory)) {
+            return failure.why("no such directory: " + directory)
+                    .help("create it: mkdir -p " + directory);
         }
         String why =
                 switch (e) {
-                    case AccessDeniedException _ -> "you may not write to " + folder;
+                    case AccessDeniedException _ -> "no permission to write to " + directory;
                     case FileSystemException f when f.getReason() != null ->
                             String.valueOf(f.getReason());
                     default -> String.valueOf(e.getMessage());
                 };
-        return failure.why(why).help("name another place with --out FILE");
+        return failure.why(why).help("choose another path with --out FILE");
     }
 
-    /** The plan in a file; empty when the file holds something else, such as a playbook. */
+    /** Reads a plan; empty if the file contains something else, such as a playbook. */
     public static Optional<Plan> read(Path file) throws Failure {
         try {
-            if (!begins(file)) {
+            if (!startsWithObject(file)) {
                 return Optional.empty();
             }
             JsonNode node = new ObjectMapper().readTree(Files.readAllBytes(file));
             return PlanJson.isPlan(node) ? Optional.of(PlanJson.read(node)) : Optional.empty();
         } catch (JsonProcessingException | IllegalArgumentException e) {
-            throw Failure.of(Failure.Kind.INVALID, file + " is not a whole plan")
+            throw Failure.of(Failure.Kind.INVALID, file + " is not a valid plan")
                     .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
-                    .help("make it again with rappel plan")
+                    .help("create it again with rappel plan")
                     .cause(e);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
@@ -108,9 +109,9 @@ public final class PlanFile {
         }
     }
 
-    /** Whether the first thing in it is a JSON object; plans are, playbooks are lists. */
-    private static boolean begins(Path file) throws IOException {
-        if (!Files.isRegularFile(file) || Files.size(file) > LIMIT) {
+    /** Whether the file starts with a JSON object, as a plan does; a playbook is a list. */
+    private static boolean startsWithObject(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
             return false;
         }
         try (var in = Files.newInputStream(file)) {

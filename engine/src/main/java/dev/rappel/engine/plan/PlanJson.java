@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** A plan as JSON: its one written form, for files and for machines. */
+/** Serializes a plan as JSON, for both plan files and machine-readable output. */
 public final class PlanJson {
-    /** Goes up when an older rappel could no longer read it. */
+    /** Incremented when older versions can no longer read the format. */
     public static final int FORMAT = 1;
 
     private static final String KIND = "rappel-plan";
@@ -31,7 +31,7 @@ public final class PlanJson {
         this.texts = new ValueJson(secrets);
     }
 
-    /** Whether this looks like a plan of whatever format. */
+    /** Whether this looks like a plan, in any format version. */
     public static boolean isPlan(JsonNode node) {
         return node.path("kind").asText().equals(KIND);
     }
@@ -78,9 +78,9 @@ public final class PlanJson {
         return node.put("become", asked.become());
     }
 
-    private void list(ObjectNode node, String name, List<String> words) {
+    private void list(ObjectNode node, String name, List<String> strings) {
         ArrayNode list = node.putArray(name);
-        words.forEach(w -> list.add(texts.text(w)));
+        strings.forEach(w -> list.add(texts.text(w)));
     }
 
     ObjectNode play(PlayPlan play) {
@@ -168,7 +168,7 @@ public final class PlanJson {
     }
 
     /**
-     * @throws IllegalArgumentException with a reason, when it is not a plan of this format
+     * @throws IllegalArgumentException if the node is not a valid plan in this format
      */
     public static Plan read(JsonNode node) {
         if (!isPlan(node)) {
@@ -194,7 +194,7 @@ public final class PlanJson {
                     ResumeStateJson.read(node.path("resumed")),
                     !node.has("identities"));
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("a time in the plan cannot be read", e);
+            throw new IllegalArgumentException("the plan has an invalid timestamp", e);
         }
     }
 
@@ -207,12 +207,12 @@ public final class PlanJson {
 
     private static PlanRequest readAsked(JsonNode node) {
         return new PlanRequest(
-                words(node.path("playbooks")),
-                words(node.path("inventories")),
+                strings(node.path("playbooks")),
+                strings(node.path("inventories")),
                 node.has("limit") ? Optional.of(text(node, "limit")) : Optional.empty(),
-                words(node.path("extra")),
-                words(node.path("tags")),
-                words(node.path("skip_tags")),
+                strings(node.path("extra")),
+                strings(node.path("tags")),
+                strings(node.path("skip_tags")),
                 node.path("become").asBoolean());
     }
 
@@ -222,7 +222,7 @@ public final class PlanJson {
                 text(node, "title"),
                 text(node, "policy"),
                 node.path("rolls").asBoolean(),
-                words(node.path("hosts")),
+                strings(node.path("hosts")),
                 each(node.path("tasks"), PlanJson::readTask),
                 node.path("allow_outage").asBoolean(),
                 each(node.path("clusters"), PlanJson::readCluster));
@@ -232,9 +232,9 @@ public final class PlanJson {
         return new GuardedCluster(
                 text(node, "service"),
                 Optional.ofNullable(node.path("id").textValue()),
-                words(node.path("hosts")),
+                strings(node.path("hosts")),
                 Optional.ofNullable(node.path("leader").textValue()),
-                words(node.path("warnings")));
+                strings(node.path("warnings")));
     }
 
     private static TaskPlan readTask(JsonNode node) {
@@ -246,7 +246,7 @@ public final class PlanJson {
                 each(
                         node.path("follows"),
                         f -> new TaskPlan.Followed(f.path("play").asInt(), f.path("task").asInt())),
-                words(node.path("changed_earlier")),
+                strings(node.path("changed_earlier")),
                 each(
                         node.path("hosts"),
                         h ->
@@ -269,14 +269,14 @@ public final class PlanJson {
                         node.has("cannot_undo")
                                 ? Optional.of(text(node, "cannot_undo"))
                                 : Optional.empty(),
-                        new TreeSet<>(words(node.path("unknown"))));
+                        new TreeSet<>(strings(node.path("unknown"))));
             }
             case "later" -> new PlannedOutcome.Later(text(node, "because"));
             case "skipped" -> new PlannedOutcome.Skipped(text(node, "because"));
             case "blocked" ->
                     new PlannedOutcome.Blocked(
                             text(node, "what"), text(node, "why"), text(node, "help"));
-            case String other -> throw new IllegalArgumentException("no outlook: " + other);
+            case String other -> throw new IllegalArgumentException("unknown outlook: " + other);
         };
     }
 
@@ -286,15 +286,14 @@ public final class PlanJson {
         return read;
     }
 
-    private static List<String> words(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         return each(list, JsonNode::asText);
     }
 
     private static String text(JsonNode node, String field) {
         JsonNode found = node.path(field);
         if (!found.isTextual()) {
-            throw new IllegalArgumentException(
-                    "the plan has no text \"" + field + "\" where one belongs");
+            throw new IllegalArgumentException("the plan lacks the string field \"" + field + "\"");
         }
         return found.textValue();
     }

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The request on the command line.
+ * The command-line options that a plan was created with.
  *
- * @param playbooks files, as named
- * @param inventories {@code -i}, as named
+ * @param playbooks the playbook paths, as given
+ * @param inventories the {@code -i} values, as given
  * @param limit {@code --limit}
- * @param extra {@code -e}, as written; a secret one without its value
+ * @param extra the {@code -e} values, as given, with secrets masked
  * @param tags {@code --tags}
  * @param skipTags {@code --skip-tags}
- * @param become {@code --become}: every task that does not say otherwise runs as root
+ * @param become {@code --become}: tasks run as root unless they specify otherwise
  */
 public record PlanRequest(
         List<String> playbooks,
@@ -32,7 +32,7 @@ public record PlanRequest(
         skipTags = List.copyOf(skipTags);
     }
 
-    /** Playbooks and inventories, in one line. */
+    /** Summarizes the playbooks and inventories in one line. */
     public String line() {
         String what = String.join(", ", playbooks);
         return inventories.isEmpty()
@@ -40,23 +40,26 @@ public record PlanRequest(
                 : what + "   inventory " + String.join(", ", inventories);
     }
 
-    /** The words behind {@code rappel plan} or {@code rappel run} that ask for the same again. */
+    /**
+     * Returns the shell-quoted arguments of {@code rappel plan} or {@code rappel run} that repeat
+     * this request.
+     */
     public String words() {
         return quote(arguments());
     }
 
-    /** The same arguments, unquoted. */
+    /** Returns the arguments that repeat this request, unquoted. */
     public List<String> arguments() {
-        List<String> words = new ArrayList<>(playbooks);
-        inventories.forEach(i -> words.addAll(List.of("-i", i)));
-        limit.ifPresent(l -> words.addAll(List.of("-l", l)));
-        extra.forEach(e -> words.addAll(List.of("-e", e)));
-        tags.forEach(t -> words.addAll(List.of("-t", t)));
-        skipTags.forEach(t -> words.addAll(List.of("--skip-tags", t)));
+        List<String> arguments = new ArrayList<>(playbooks);
+        inventories.forEach(i -> arguments.addAll(List.of("-i", i)));
+        limit.ifPresent(l -> arguments.addAll(List.of("-l", l)));
+        extra.forEach(e -> arguments.addAll(List.of("-e", e)));
+        tags.forEach(t -> arguments.addAll(List.of("-t", t)));
+        skipTags.forEach(t -> arguments.addAll(List.of("--skip-tags", t)));
         if (become) {
-            words.add("-b");
+            arguments.add("-b");
         }
-        return words;
+        return arguments;
     }
 
     /** Joins arguments into a line for a POSIX shell. */
@@ -64,8 +67,10 @@ public record PlanRequest(
         return arguments.stream().map(PlanRequest::quoted).collect(Collectors.joining(" "));
     }
 
-    /** As a shell takes it for one word. */
-    private static String quoted(String word) {
-        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    /** Quotes one argument for a POSIX shell. */
+    private static String quoted(String argument) {
+        return argument.matches("[\\w@%+=:,./-]+")
+                ? argument
+                : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

@@ -20,14 +20,12 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * The outcome of one call of a module in a plan: a task on a host, or one element of its loop
- * there.
+ * The result of planning one module call, that is, one task iteration on a host.
  *
- * @param outcome what is foreseen
- * @param result what its {@code register} gets; empty when that cannot be told yet
- * @param facts the facts it brings to light; empty when they will have other values afterwards that
- *     nobody can know now
- * @param speaks whether its author wants something to be read when it has run
+ * @param outcome the predicted outcome
+ * @param result the value for {@code register}; empty if not known yet
+ * @param facts the facts that the call sets; empty if their values are unknown until it has run
+ * @param speaks whether the call prints a message from the playbook's author
  */
 record PlannedCallResult(
         PlannedOutcome outcome,
@@ -56,12 +54,12 @@ record PlannedCallResult(
     }
 
     /**
-     * The acts that are planned before a turn.
+     * What is planned before an iteration.
      *
      * @param here the acts on its host, oldest first
-     * @param changes whether anything is changed on any host
-     * @param unforeseen whether more may be changed than the acts say
-     * @param told whether the task is made of anything that earlier tasks tell
+     * @param changes whether anything changes on any host
+     * @param unforeseen whether there may be changes beyond the declared acts
+     * @param told whether the task uses values set by earlier tasks
      */
     record Before(List<Act> here, boolean changes, boolean unforeseen, BooleanSupplier told) {
         private boolean lifts(Change.Lifted lifted) {
@@ -75,9 +73,9 @@ record PlannedCallResult(
     }
 
     /**
-     * Observes the host and works out what is to be done.
+     * Observes the host and computes the required acts.
      *
-     * @param elsewhere whether it may see other hosts than its own
+     * @param elsewhere whether the call may observe other hosts than its own
      */
     static <A extends Record, S> PlannedCallResult make(
             CallResolution.Ready<A, S> ready,
@@ -109,13 +107,14 @@ record PlannedCallResult(
                         names,
                         before.changes());
             }
-            ObservationMethod<S> look = module.observe(ready.call());
-            state = module.predict(HostObserver.at(host, look), ready.call(), before.here());
+            ObservationMethod<S> observation = module.observe(ready.call());
+            state = module.predict(HostObserver.at(host, observation), ready.call(), before.here());
             change = module.diff(state, ready.call());
-            if (look instanceof ObservationMethod.Known
+            if (observation instanceof ObservationMethod.Known
                     && change instanceof Change.Some<S> some
                     && changes(some.acts())) {
-                // Nothing was asked there, and whoever is to do it may not be let do anything.
+                // The observation did not connect, so check that the user can access the host at
+                // all.
                 HostAccess _ = host.get();
             }
         } catch (Failure failure) {
@@ -157,7 +156,7 @@ record PlannedCallResult(
                 if (!(until.evaluate(own)
                                 instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)))
                         || !truth) {
-                    return afterChanges ? later(EARLIER) : later("repeating until " + until.text());
+                    return afterChanges ? later(EARLIER) : later("retries until " + until.text());
                 }
             }
         }
@@ -170,7 +169,7 @@ record PlannedCallResult(
                                                 ? Optional.of(text.written())
                                                 : Optional.empty())),
                 Optional.of(result),
-                Optional.of(learnt(module, state, ready)),
+                Optional.of(learnedValues(module, state, ready)),
                 message.isPresent());
     }
 
@@ -194,16 +193,16 @@ record PlannedCallResult(
                         RegisteredResultBuilder.of(
                                 module.result(some.promised(), ready.call()),
                                 outcome.changes() || ready.changedEarlier())),
-                Optional.of(learnt(module, some.promised(), ready)),
+                Optional.of(learnedValues(module, some.promised(), ready)),
                 false);
     }
 
-    /** Facts, and the variables that the task sets. */
-    private static <A extends Record, S> Map<String, Value> learnt(
+    /** Returns the facts and variables that the task sets. */
+    private static <A extends Record, S> Map<String, Value> learnedValues(
             Module<A, S> module, S state, CallResolution.Ready<A, S> ready) {
-        Map<String, Value> learnt = new HashMap<>(module.facts(state).fields());
-        learnt.putAll(module.variables(state, ready.call()).fields());
-        return learnt;
+        Map<String, Value> learned = new HashMap<>(module.facts(state).fields());
+        learned.putAll(module.variables(state, ready.call()).fields());
+        return learned;
     }
 
     private static PlannedOutcome blocked(Failure failure) {

@@ -9,15 +9,15 @@ import java.util.TreeSet;
 /** The planned outcome of one task on one host. */
 public sealed interface PlannedOutcome {
     /**
-     * Among what is unknown of acts that may change more than they say. Sorted behind the names of
-     * a result's fields.
+     * The entry in {@link Acts#unknown} for acts with undeclared side effects. It is stored in
+     * saved plans, and sorts after the names of result fields.
      */
     String REST = "what later tasks find there";
 
     /**
-     * Already as wanted.
+     * The host is already in the desired state.
      *
-     * @param message of the playbook's author, as far as it is known before a run
+     * @param message the playbook author's message, if it is known before the run
      */
     record Same(Optional<String> message) implements PlannedOutcome {
         public Same() {
@@ -26,11 +26,11 @@ public sealed interface PlannedOutcome {
     }
 
     /**
-     * Something will be done.
+     * The task has work to do.
      *
-     * @param acts in order
-     * @param cannotUndo why it cannot be rolled back; empty where it can
-     * @param unknown what of its outcome is known only when it is done
+     * @param acts the acts, in order
+     * @param cannotUndo why they cannot be rolled back; empty if they can
+     * @param unknown the parts of the result that are known only after the run
      */
     record Acts(List<Act> acts, Optional<String> cannotUndo, SortedSet<String> unknown)
             implements PlannedOutcome {
@@ -41,31 +41,31 @@ public sealed interface PlannedOutcome {
     }
 
     /**
-     * Cannot be told before earlier tasks have run.
+     * The outcome is unknown until earlier tasks have run.
      *
-     * @param because what it waits for: names without a value, or what an earlier task changes
+     * @param because what it depends on: variables without a value, or an earlier task's changes
      */
     record Later(String because) implements PlannedOutcome {}
 
-    /** Its conditions are false, or it is done on another host only. */
+    /** The task's conditions are false, or it runs only on another host. */
     record Skipped(String because) implements PlannedOutcome {}
 
     /** Blocks the whole run. */
     record Blocked(String what, String why, String help) implements PlannedOutcome {}
 
-    /** Whether a run would change something here, as far as can be told. */
+    /** Whether this outcome is known to change the host. */
     default boolean changes() {
         return this instanceof Acts(var acts, var _, var _)
                 && acts.stream().anyMatch(a -> a.kind().changes());
     }
 
-    /** Whether more may be changed here than a plan can say. */
+    /** Whether the task may make changes that the plan cannot predict. */
     default boolean unforeseen() {
         return this instanceof Later
                 || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(REST));
     }
 
-    /** Whether a run changes something here, or may turn out to. */
+    /** Whether the task changes the host or is known later. */
     default boolean mayChange() {
         return changes() || this instanceof Later;
     }

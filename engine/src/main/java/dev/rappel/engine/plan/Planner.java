@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes a plan: observes every host for every task, without changing anything, and lets each task
- * see the world as the tasks before it will have left it.
+ * Builds a plan by observing every host for every task, without changing anything. Each task sees
+ * the state that the preceding tasks are predicted to leave.
  */
 public final class Planner {
     private final Inventory inventory;
@@ -37,10 +37,10 @@ public final class Planner {
     private final int forks;
     private final List<String> unreachable;
     private final Parallel parallel;
-    private final LearnedValues world = new LearnedValues();
+    private final LearnedValues values = new LearnedValues();
     private final Map<String, List<Act>> planned = new HashMap<>();
 
-    /** Those that are planned, and the one that is being planned. */
+    /** The plays planned so far, including the current one. */
     private final List<Play> plays = new ArrayList<>();
 
     private final DisruptionPlanner disruptions;
@@ -50,12 +50,12 @@ public final class Planner {
             new ConcurrentHashMap<>();
 
     private volatile boolean changes;
-    private volatile boolean unforeseen;
-    private volatile boolean speaks;
+    private volatile boolean unpredictable;
+    private volatile boolean printsMessages;
 
     /**
-     * @param ordering decides in which order the hosts of rolling plays are shown
-     * @param forks how many hosts are worked on at the same time
+     * @param ordering determines the displayed host order of rolling plays
+     * @param forks how many hosts are observed in parallel
      */
     public Planner(
             Inventory inventory,
@@ -75,8 +75,8 @@ public final class Planner {
     }
 
     /**
-     * @throws Failure of kind UNREACHABLE when a host is lost on the way; what is wrong with a task
-     *     is in the plan
+     * @throws Failure of kind UNREACHABLE if a host becomes unreachable; task errors are recorded
+     *     in the plan instead
      */
     public List<PlayPlan> plan(List<Playbook> playbooks) throws Failure, InterruptedException {
         List<PlayPlan> plans = new ArrayList<>();
@@ -91,22 +91,22 @@ public final class Planner {
     private PlayPlan plan(Play play, int number) throws Failure, InterruptedException {
         plays.add(play);
         disruptingCalls.clear();
-        HostPartitions parts = HostPartitions.of(play, inventory, world);
+        HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
         if (play.strategy().rolls()) {
             order = new ArrayList<>();
-            for (String part : parts.names()) {
-                order.addAll(order(play, parts.hosts(part)));
+            for (String part : partitions.names()) {
+                order.addAll(order(play, partitions.hosts(part)));
             }
         }
         List<TaskPlan> tasks = new ArrayList<>();
         while (tasks.size() < play.tasks().size()) {
             int end = Math.min(tasks.size() + TaskPrefetch.TASKS, play.tasks().size());
             List<Task> next = play.tasks().subList(tasks.size(), end);
-            try (TaskPrefetch ahead =
-                    new TaskPrefetch(hosts(order), play, next, calls, world, hosts, forks)) {
+            try (TaskPrefetch prefetch =
+                    new TaskPrefetch(hosts(order), play, next, calls, values, hosts, forks)) {
                 for (Task task : next) {
-                    tasks.add(plan(play, task, tasks.size(), order, parts, ahead));
+                    tasks.add(plan(play, task, tasks.size(), order, partitions, prefetch));
                 }
             }
         }
@@ -122,32 +122,38 @@ public final class Planner {
                         List.of());
         return disruptions.guard(
                 plan,
-                new MemberFinder(calls, play, world),
-                parts,
+                new MemberFinder(calls, play, values),
+                partitions,
                 disruptingCalls,
                 (host, rights) ->
                         PrefetchedHost.nothing(hosts(List.of(host)).getFirst())
                                 .seen(
                                         hosts.to(host, rights),
                                         rights,
-                                        () -> together(host, rights, parts),
+                                        () -> together(host, rights, partitions),
                                         unreachable),
                 partition -> tiers(play, partition));
     }
 
-    /** Splits ordered hosts before those that the strategy's {@code last} selects. */
+    /**
+     * Splits ordered hosts into those that the strategy's {@code last} does not select and those
+     * that it does.
+     */
     private List<List<String>> tiers(Play play, List<String> ordered) {
         try {
-            return new StrategyHostSorter(inventory).decide(play, ordered, world).tiers();
+            return new StrategyHostSorter(inventory).decide(play, ordered, values).tiers();
         } catch (Failure unknownYet) {
             return List.of(ordered);
         }
     }
 
-    /** Before anything has run, what the order depends on may not be known: then as written. */
+    /**
+     * Sorts the hosts, or keeps the play's order if the sort depends on values that are not known
+     * yet.
+     */
     private List<String> order(Play play, List<String> hosts) {
         try {
-            return ordering.of(play, hosts, world);
+            return ordering.of(play, hosts, values);
         } catch (Failure unknownYet) {
             return hosts;
         }
@@ -162,68 +168,81 @@ public final class Planner {
             Task task,
             int number,
             List<String> hosts,
-            HostPartitions parts,
-            TaskPrefetch ahead)
+            HostPartitions partitions,
+            TaskPrefetch prefetch)
             throws Failure, InterruptedException {
-        hosts(hosts).forEach(host -> IncludeConditionEvaluator.enter(play, number, host, world));
-        List<List<String>> groups = groups(play, task, hosts, parts);
-        List<String> doing =
+        hosts(hosts).forEach(host -> IncludeConditionEvaluator.enter(play, number, host, values));
+        List<List<String>> groups = groups(play, task, hosts, partitions);
+        List<String> executors =
                 groups.stream()
                         .map(g ->
-                                IncludeConditionEvaluator.once(play, task, hosts(g), world).name())
+                                IncludeConditionEvaluator.once(play, task, hosts(g), values).name())
                         .toList();
         boolean afterChanges = changes;
         List<HostTurns> hostTurns =
                 parallel.map(
-                        doing, host -> turns(play, task, number, host, parts, ahead, afterChanges));
-        // Only now: a plan does not depend on which host was asked first.
+                        executors,
+                        host ->
+                                turns(
+                                        play,
+                                        task,
+                                        number,
+                                        host,
+                                        partitions,
+                                        prefetch,
+                                        afterChanges));
+        // Merge only after all hosts are done, so that the plan does not depend on timing.
         hostTurns.forEach(host ->
                 host.acts()
                         .forEach((on, acts) ->
                                 planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
         List<List<PlannedCallResult>> turns = hostTurns.stream().map(HostTurns::turns).toList();
         List<TaskPlan.HostOutlook> outlooks = new ArrayList<>();
-        for (int i = 0; i < doing.size(); i++) {
+        for (int i = 0; i < executors.size(); i++) {
             List<PlannedCallResult> own = turns.get(i);
             outlooks.add(
                     new TaskPlan.HostOutlook(
-                            doing.get(i), own.stream().map(PlannedCallResult::outcome).toList()));
+                            executors.get(i),
+                            own.stream().map(PlannedCallResult::outcome).toList()));
             List<Value.Fields> results = own.stream().flatMap(t -> t.result().stream()).toList();
-            Host executor = inventory.host(doing.get(i)).orElseThrow();
+            Host executor = inventory.host(executors.get(i)).orElseThrow();
             boolean kept =
                     IncludeConditionEvaluator.keep(
-                            play, task, executor, world.seen(executor.name()));
+                            play, task, executor, values.seen(executor.name()));
             for (Host host : hosts(groups.get(i))) {
                 if (!host.name()
                         .equals(executor.name())) { // the executor was updated per iteration
-                    own.forEach(turn -> learn(task, host.name(), turn));
+                    own.forEach(call -> learn(task, host.name(), call));
                 }
                 if (!kept) {
-                    new TaskEvaluation(play, task, host, world.seen(host.name()))
-                            .register(world, results, results.size() == own.size());
+                    new TaskEvaluation(play, task, host, values.seen(host.name()))
+                            .register(values, results, results.size() == own.size());
                 }
             }
         }
-        speaks |= turns.stream().flatMap(List::stream).anyMatch(PlannedCallResult::speaks);
+        printsMessages |= turns.stream().flatMap(List::stream).anyMatch(PlannedCallResult::speaks);
         changes |=
                 outlooks.stream()
                         .flatMap(o -> o.turns().stream())
                         .anyMatch(PlannedOutcome::changes);
-        unforeseen |=
+        unpredictable |=
                 outlooks.stream()
                         .flatMap(o -> o.turns().stream())
                         .anyMatch(PlannedOutcome::unforeseen);
         return new TaskPlan(
                 number,
-                title(play, task, doing),
+                title(play, task, executors),
                 task.module().name(),
                 task.span().at(),
                 follows(task, number),
-                doing.stream().filter(host -> calls.isChangedEarlier(task, host)).toList(),
+                executors.stream().filter(host -> calls.isChangedEarlier(task, host)).toList(),
                 outlooks);
     }
 
-    /** Of several tasks that register the same name, it asks the last one before it. */
+    /**
+     * Returns the earlier tasks whose {@code changed} this task tests. If several register the same
+     * name, the latest counts.
+     */
     private List<TaskPlan.Followed> follows(Task task, int number) {
         List<TaskPlan.Followed> follows = new ArrayList<>();
         Set<String> found = new HashSet<>();
@@ -232,7 +251,7 @@ public final class Planner {
             List<Task> tasks = plays.get(play).tasks();
             for (int i = Math.min(before, tasks.size()) - 1; i >= 0; i--) {
                 Optional<String> name = tasks.get(i).register();
-                if (name.filter(n -> asksForChange(task, n)).filter(found::add).isPresent()) {
+                if (name.filter(n -> testsChanged(task, n)).filter(found::add).isPresent()) {
                     follows.add(new TaskPlan.Followed(play, i));
                 }
             }
@@ -241,8 +260,11 @@ public final class Planner {
         return follows;
     }
 
-    /** Whether it asks {@code name.changed}, or that of some of a loop's {@code name.results}. */
-    private static boolean asksForChange(Task task, String name) {
+    /**
+     * Whether a condition tests {@code name.changed}, or {@code changed} within a loop's {@code
+     * name.results}.
+     */
+    private static boolean testsChanged(Task task, String name) {
         return task.conditions().stream()
                 .anyMatch(condition ->
                         condition.selects(name, "changed")
@@ -250,21 +272,21 @@ public final class Planner {
     }
 
     /**
-     * The hosts that do a task, each with those that learn its result. A task that runs once does
-     * so on the first host of each part, and where hosts roll of each batch, as these would be now.
+     * Groups the hosts that share one execution of a task. A {@code run_once} task runs once per
+     * partition and, in a rolling play, once per planned batch.
      */
     private static List<List<String>> groups(
-            Play play, Task task, List<String> hosts, HostPartitions parts) {
+            Play play, Task task, List<String> hosts, HostPartitions partitions) {
         if (!task.runOnce()) {
             return hosts.stream().map(List::of).toList();
         }
-        return parts.names().stream()
-                .map(part -> hosts.stream().filter(parts.hosts(part)::contains).toList())
+        return partitions.names().stream()
+                .map(part -> hosts.stream().filter(partitions.hosts(part)::contains).toList())
                 .flatMap(part -> play.strategy().batches(part).stream())
                 .toList();
     }
 
-    /** The hosts that do a task, as far as that can be told before a run. */
+    /** Returns the hosts that will execute a task, as far as is known before the run. */
     static List<Host> doing(Play play, Task task, Inventory inventory) {
         LearnedValues nothing = new LearnedValues();
         return groups(play, task, play.hosts(), HostPartitions.of(play, inventory, nothing))
@@ -282,7 +304,7 @@ public final class Planner {
                                 CallResolver.title(
                                         task,
                                         play.names()
-                                                .bindings(h, task.vars(), world.seen(h.name()))))
+                                                .bindings(h, task.vars(), values.seen(h.name()))))
                         .distinct()
                         .limit(2)
                         .toList();
@@ -292,9 +314,9 @@ public final class Planner {
     }
 
     /**
-     * A task's turns for one host.
+     * A task's iterations for one host.
      *
-     * @param acts by the host that they are done on
+     * @param acts the acts, by the host that they run on
      */
     private record HostTurns(List<PlannedCallResult> turns, Map<String, List<Act>> acts) {}
 
@@ -303,8 +325,8 @@ public final class Planner {
             Task task,
             int number,
             String name,
-            HostPartitions parts,
-            TaskPrefetch ahead,
+            HostPartitions partitions,
+            TaskPrefetch prefetch,
             boolean afterChanges)
             throws Failure, InterruptedException {
         Host host =
@@ -312,10 +334,10 @@ public final class Planner {
                         .host(name)
                         .orElseThrow(() -> new IllegalStateException("no host " + name));
         HostTurns all = new HostTurns(new ArrayList<>(), new HashMap<>());
-        PrefetchedHost known = ahead.at(host);
-        for (CallResolver.Turn begins : known.turns(play, task, calls)) {
-            CallResolution resolved = begins.prepare(world.seen(name));
-            PlannedCallResult turn =
+        PrefetchedHost prefetched = prefetch.at(host);
+        for (CallResolver.Turn iteration : prefetched.turns(play, task, calls)) {
+            CallResolution resolved = iteration.prepare(values.seen(name));
+            PlannedCallResult call =
                     switch (resolved) {
                         case CallResolution.Ready<?, ?> ready ->
                                 ready(
@@ -323,8 +345,8 @@ public final class Planner {
                                         play,
                                         task,
                                         host,
-                                        parts,
-                                        known,
+                                        partitions,
+                                        prefetched,
                                         afterChanges,
                                         all.acts());
                         case CallResolution.Skipped(String condition) ->
@@ -332,16 +354,16 @@ public final class Planner {
                         case CallResolution.Later(var names) ->
                                 PlannedCallResult.later(String.join(", ", names));
                         case CallResolution.Wrong(var diagnostic) ->
-                                // No change to a host brings a file of this machine.
+                                // No change on a host can create a missing local file.
                                 afterChanges
                                                 && diagnostic.code()
                                                         != ModuleUseErrorCode.LOCAL_FILE
                                                 && usesEarlier(play, task, host)
                                         ? PlannedCallResult.later(diagnostic.title())
-                                        : PlannedCallResult.of(wrong(task, diagnostic));
+                                        : PlannedCallResult.of(blocked(task, diagnostic));
                     };
             if (resolved instanceof CallResolution.Ready<?, ?> ready
-                    && turn.outcome() instanceof PlannedOutcome.Acts outcome
+                    && call.outcome() instanceof PlannedOutcome.Acts outcome
                     && DisruptionPlanner.Call.isRelevant(outcome.acts())) {
                 disruptingCalls
                         .computeIfAbsent(name, _ -> new ArrayList<>())
@@ -349,20 +371,22 @@ public final class Planner {
                                 new DisruptionPlanner.Call(
                                         number, all.turns().size(), ready, outcome.acts()));
             }
-            learn(task, name, turn);
-            all.turns().add(turn);
+            learn(task, name, call);
+            all.turns().add(call);
         }
         return all;
     }
 
-    /** Whether a task is made of anything that earlier tasks tell, and may yet be right. */
+    /**
+     * Whether a task uses values set by earlier tasks, and may therefore become valid at run time.
+     */
     private boolean usesEarlier(Play play, Task task, Host host) {
-        TrackedNameBindings earlier = new TrackedNameBindings(world.seen(host.name()));
-        calls.turns(play, task, host, earlier).forEach(turn -> turn.prepare(earlier));
+        TrackedNameBindings earlier = new TrackedNameBindings(values.seen(host.name()));
+        calls.turns(play, task, host, earlier).forEach(call -> call.prepare(earlier));
         return earlier.used();
     }
 
-    private static PlannedOutcome wrong(Task task, Diagnostic diagnostic) {
+    private static PlannedOutcome blocked(Task task, Diagnostic diagnostic) {
         String at = diagnostic.span().map(s -> " (" + s.at() + ")").orElse("");
         return new PlannedOutcome.Blocked(
                 task.module().name(),
@@ -375,8 +399,8 @@ public final class Planner {
             Play play,
             Task task,
             Host host,
-            HostPartitions parts,
-            PrefetchedHost known,
+            HostPartitions partitions,
+            PrefetchedHost prefetched,
             boolean afterChanges,
             Map<String, List<Act>> own)
             throws Failure, InterruptedException {
@@ -385,51 +409,51 @@ public final class Planner {
         earlier.addAll(here);
         PlannedCallResult.Before before =
                 new PlannedCallResult.Before(
-                        earlier, afterChanges, unforeseen, () -> usesEarlier(play, task, host));
+                        earlier, afterChanges, unpredictable, () -> usesEarlier(play, task, host));
         HostObserver.Host on =
                 () ->
-                        known.seen(
+                        prefetched.seen(
                                 hosts.to(ready.on(), ready.rights()),
                                 ready.rights(),
-                                () -> together(ready.on(), ready.rights(), parts),
+                                () -> together(ready.on(), ready.rights(), partitions),
                                 unreachable);
-        PlannedCallResult turn =
+        PlannedCallResult call =
                 PlannedCallResult.make(
                         ready,
                         task,
                         on,
                         before,
                         task.runOnce() || !ready.on().equals(host.name()),
-                        play.names().bindings(host, task.vars(), world.seen(host.name())));
-        if (turn.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
+                        play.names().bindings(host, task.vars(), values.seen(host.name())));
+        if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
             here.addAll(acts);
         }
-        return turn;
+        return call;
     }
 
-    private List<HostAccess> together(String host, RunAs rights, HostPartitions parts) {
-        return HostAccessWithPeers.partitionHosts(hosts, parts.together(host), rights);
+    private List<HostAccess> together(String host, RunAs rights, HostPartitions partitions) {
+        return HostAccessWithPeers.partitionHosts(hosts, partitions.together(host), rights);
     }
 
-    /** Makes the results of a turn known to the next turns and to later tasks. */
-    private void learn(Task task, String host, PlannedCallResult turn) {
-        if (turn.facts().isPresent()) {
-            turn.facts().get().forEach((name, value) -> world.put(host, name, value));
+    /** Makes an iteration's facts and variables visible to later iterations and tasks. */
+    private void learn(Task task, String host, PlannedCallResult call) {
+        if (call.facts().isPresent()) {
+            call.facts().get().forEach((name, value) -> values.put(host, name, value));
         } else {
             task.module().facts().stream()
                     .map(DeclaredOutput::name)
-                    .forEach(name -> world.later(host, name));
-            RegisteredResultBuilder.setBy(task).forEach(name -> world.later(host, name));
+                    .forEach(name -> values.later(host, name));
+            RegisteredResultBuilder.setBy(task).forEach(name -> values.later(host, name));
         }
     }
 
-    /** Whether a task would tell something that its author wants to be read. */
+    /** Whether any task prints a message from the playbook's author. */
     public boolean speaks() {
-        return speaks;
+        return printsMessages;
     }
 
-    /** The values on each host once the plan is made, for views. */
+    /** Returns the values on each host after planning, for display. */
     public LearnedValues world() {
-        return world;
+        return values;
     }
 }

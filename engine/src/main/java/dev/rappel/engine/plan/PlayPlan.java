@@ -8,12 +8,12 @@ import java.util.Map;
 /**
  * One play of a plan.
  *
- * @param number counting from 0
- * @param title the play's name, or its pattern
- * @param policy in which order and how many at a time, as one sentence
- * @param rolls whether hosts go one batch after the other
- * @param hosts those that take part, in the order in which they would go now
- * @param tasks in order
+ * @param number the zero-based index
+ * @param title the play's name, or its host pattern
+ * @param policy a one-sentence summary of the host order and batch size
+ * @param rolls whether hosts run in successive batches
+ * @param hosts the participating hosts, in the expected order
+ * @param tasks the tasks, in order
  * @param allowsOutage whether the play has {@code allow_outage}, which turns service guards off
  * @param clusters the clusters whose members the play interrupts
  */

@@ -22,72 +22,72 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * The answers that one host gave before its tasks' turn. One thread asks; those of the tasks take
- * what is there, and wait for what is on its way.
+ * The prefetched observations of one host. One thread fetches them; the tasks use the completed
+ * ones and wait for those in flight.
  */
 final class PrefetchedHost {
     private final Host host;
-    private final LearnedValues world;
+    private final LearnedValues values;
     private final CompletableFuture<WorkedOut> workedOut = new CompletableFuture<>();
 
     /**
-     * @param then how far the world was when the turns were worked out
-     * @param turns by task
-     * @param answers to scripts by whose rights they ran with; empty where one must be asked again
+     * @param then the modification count of the learned values when the iterations were resolved
+     * @param turns the resolved iterations, by task
+     * @param answers the script results, by user and script; empty if the script must run again
      */
     private record WorkedOut(
             long then, Map<Task, List<TurnThen>> turns, Map<Question, Answer> answers) {
         static final WorkedOut NOTHING = new WorkedOut(-1, Map.of(), Map.of());
     }
 
-    /** A turn, and what it came to then. */
+    /** An iteration and its resolution at prefetch time. */
     private record TurnThen(CallResolver.Turn turn, CallResolution prepared) {}
 
     private record Question(RunAs rights, Script script) {}
 
     private static final class Answer extends CompletableFuture<Optional<ScriptResult>> {}
 
-    PrefetchedHost(Host host, LearnedValues world) {
+    PrefetchedHost(Host host, LearnedValues values) {
         this.host = host;
-        this.world = world;
+        this.values = values;
     }
 
-    /** The answers of a host that was asked nothing. */
+    /** Returns an instance with nothing prefetched. */
     static PrefetchedHost nothing(Host host) {
         PrefetchedHost nothing = new PrefetchedHost(host, new LearnedValues());
         nothing.over();
         return nothing;
     }
 
-    /** Works out the tasks as far as they can be now, and asks the host what they want to see. */
+    /** Resolves the tasks as far as possible and runs their observation scripts on the host. */
     void look(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
             throws InterruptedException {
         try {
-            ask(play, tasks, calls, hosts);
+            fetch(play, tasks, calls, hosts);
         } finally {
             over();
         }
     }
 
-    private void ask(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
+    private void fetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
             throws InterruptedException {
-        long then = world.changes();
+        long then = values.changes();
         Map<Task, List<TurnThen>> turns = new HashMap<>();
         SequencedMap<Question, Answer> answers = new LinkedHashMap<>();
         for (Task task : tasks) {
             List<TurnThen> all = new ArrayList<>();
-            for (CallResolver.Turn turn : calls.turns(play, task, host, world.seen(host.name()))) {
-                CallResolution prepared = turn.prepare(world.seen(host.name()));
+            for (CallResolver.Turn turn : calls.turns(play, task, host, values.seen(host.name()))) {
+                CallResolution prepared = turn.prepare(values.seen(host.name()));
                 all.add(new TurnThen(turn, prepared));
-                asked(prepared).ifPresent(a -> answers.put(a, new Answer()));
+                scriptOf(prepared).ifPresent(a -> answers.put(a, new Answer()));
             }
             turns.put(task, all);
         }
         workedOut.complete(new WorkedOut(then, turns, answers));
-        Map<RunAs, List<Question>> byRights = new LinkedHashMap<>();
+        Map<RunAs, List<Question>> byUser = new LinkedHashMap<>();
         answers.sequencedKeySet()
-                .forEach(a -> byRights.computeIfAbsent(a.rights(), _ -> new ArrayList<>()).add(a));
-        for (var same : byRights.entrySet()) {
+                .forEach(a -> byUser.computeIfAbsent(a.rights(), _ -> new ArrayList<>()).add(a));
+        for (var same : byUser.entrySet()) {
             Iterator<Answer> next = same.getValue().stream().map(answers::get).iterator();
             try {
                 hosts.to(host.name(), same.getKey())
@@ -95,8 +95,9 @@ final class PrefetchedHost {
                                 same.getValue().stream().map(Question::script).toList(),
                                 reply -> next.next().complete(Optional.of(reply)));
             } catch (Failure failure) {
-                // The script that did not end is the first without an answer. Anything else, such
-                // as a connection that broke, is told or mended when the task itself asks.
+                // The failed script is the first one without a result. Other errors, such as a
+                // broken connection, are
+                // reported or recovered from when the task runs its own observation.
                 if (failure.kind() == Failure.Kind.FAILED && next.hasNext()) {
                     next.next().completeExceptionally(failure);
                 }
@@ -104,8 +105,11 @@ final class PrefetchedHost {
         }
     }
 
-    /** Answers that several tasks share are looked after where they are shared. */
-    private Optional<Question> asked(CallResolution turn) {
+    /**
+     * Returns the script to prefetch for a call. Shared observations are skipped, as they have
+     * their own cache.
+     */
+    private Optional<Question> scriptOf(CallResolution turn) {
         return turn instanceof CallResolution.Ready<?, ?> ready
                         && ready.on().equals(host.name())
                         && ready.observe() instanceof ObservationMethod.Scripted<?> s
@@ -115,26 +119,29 @@ final class PrefetchedHost {
     }
 
     /**
-     * The turns of a task here. What they come to is worked out once, unless something has come to
-     * light since that may matter to it.
+     * Returns a task's iterations, reusing their prefetched resolutions unless a learned value has
+     * changed since.
      */
     List<CallResolver.Turn> turns(Play play, Task task, CallResolver calls)
             throws InterruptedException {
-        WorkedOut known = ended(workedOut);
+        WorkedOut known = await(workedOut);
         List<TurnThen> turns = known.turns().get(task);
-        if (turns == null || known.then() != world.changes()) {
-            return calls.turns(play, task, host, world.seen(host.name()));
+        if (turns == null || known.then() != values.changes()) {
+            return calls.turns(play, task, host, values.seen(host.name()));
         }
         return turns.stream()
                 .<CallResolver.Turn>map(w ->
                         seen ->
-                                known.then() == world.changes()
+                                known.then() == values.changes()
                                         ? w.prepared()
                                         : w.turn().prepare(seen))
                 .toList();
     }
 
-    /** The host as a planned task sees it: it is not asked again what it was asked ahead. */
+    /**
+     * Wraps host access for planning, so that prefetched scripts are answered without running
+     * again.
+     */
     HostAccess seen(
             HostAccess access,
             RunAs rights,
@@ -153,7 +160,7 @@ final class PrefetchedHost {
 
             @Override
             public ScriptResult run(Script script) throws Failure, InterruptedException {
-                Answer answer = ended(workedOut).answers().get(new Question(rights, script));
+                Answer answer = await(workedOut).answers().get(new Question(rights, script));
                 Optional<ScriptResult> reply =
                         answer == null || !name().equals(host.name())
                                 ? Optional.empty()
@@ -175,16 +182,16 @@ final class PrefetchedHost {
         }
     }
 
-    private static WorkedOut ended(CompletableFuture<WorkedOut> workedOut)
+    private static WorkedOut await(CompletableFuture<WorkedOut> workedOut)
             throws InterruptedException {
         try {
             return workedOut.get();
-        } catch (ExecutionException never) {
-            throw new IllegalStateException(never);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
         }
     }
 
-    /** Nothing more will come: who still waits asks by itself. */
+    /** Ends the prefetch; tasks that are still waiting run their scripts themselves. */
     private void over() {
         boolean _ = workedOut.complete(WorkedOut.NOTHING);
         workedOut.join().answers().values().forEach(a -> a.complete(Optional.empty()));

@@ -12,7 +12,10 @@ import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A host that is reached anew for each thing asked of it, so that a lost connection is mended. */
+/**
+ * Host access that looks up the connection for every operation, so that a lost one is
+ * re-established.
+ */
 public final class ReconnectingHost implements HostAccess {
     private final Hosts hosts;
     private final String name;

@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Builds the value of {@code register}, in a plan and in a run alike. */
+/** Builds the value of {@code register}, for both planning and running. */
 public final class RegisteredResultBuilder {
     private RegisteredResultBuilder() {}
 
-    /** The result of a task that was done, or would be. */
+    /** Returns the actual or predicted result of a task that is not skipped. */
     public static Value.Fields of(Value.Fields result, boolean changed) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("changed", new Value.Bool(changed));
@@ -29,19 +29,21 @@ public final class RegisteredResultBuilder {
     }
 
     /**
-     * The result of a task with a loop: one for each element in {@code results}, with its {@code
+     * Returns the result of a loop: {@code results} has one entry per iteration, with its {@code
      * item}.
      */
-    static Value.Fields ofLoop(List<Value.Fields> turns, List<Value> items) {
+    static Value.Fields ofLoop(List<Value.Fields> iterations, List<Value> items) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put("changed", new Value.Bool(turns.stream().anyMatch(t -> isTrue(t, "changed"))));
+        fields.put(
+                "changed", new Value.Bool(iterations.stream().anyMatch(t -> isTrue(t, "changed"))));
         fields.put(
                 "skipped",
                 new Value.Bool(
-                        !turns.isEmpty() && turns.stream().allMatch(t -> isTrue(t, "skipped"))));
+                        !iterations.isEmpty()
+                                && iterations.stream().allMatch(t -> isTrue(t, "skipped"))));
         List<Value> results = new ArrayList<>();
-        for (int i = 0; i < turns.size(); i++) {
-            SequencedMap<String, Value> result = new LinkedHashMap<>(turns.get(i).fields());
+        for (int i = 0; i < iterations.size(); i++) {
+            SequencedMap<String, Value> result = new LinkedHashMap<>(iterations.get(i).fields());
             if (i < items.size()) {
                 result.put(TaskEvaluation.ITEM, items.get(i));
             }
@@ -51,7 +53,7 @@ public final class RegisteredResultBuilder {
         return new Value.Fields(fields);
     }
 
-    /** The variables that a task of a module such as set_fact sets. */
+    /** Returns the variables that a task sets through a module such as {@code set_fact}. */
     public static List<String> setBy(Task task) {
         return task.module().anyName().isEmpty()
                 ? List.of()

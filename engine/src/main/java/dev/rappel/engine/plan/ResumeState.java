@@ -4,14 +4,14 @@ import dev.rappel.engine.value.Value;
 import java.util.List;
 
 /**
- * What a run knows from the journal of the run that it resumes. It is stored with the new plan, so
- * that a resume of a resume knows it too.
+ * The state taken from the journal of the run being resumed. It is stored in the new plan, so that
+ * it survives a second resume.
  *
- * @param finished the changes that are not repeated
- * @param results the results of tasks, for those that choose a phase; oldest first
+ * @param finished the changes that must not be repeated
+ * @param results the results of tasks that choose a phase, oldest first
  */
 public record ResumeState(List<FinishedChange> finished, List<TaskResult> results) {
-    /** The state of a run that resumes none. */
+    /** The state of a run that is not a resume. */
     public static final ResumeState NONE = new ResumeState(List.of(), List.of());
 
     public ResumeState {

@@ -51,17 +51,17 @@ final class ResumedTasks {
     }
 
     /**
-     * The change that this turn finished with the same arguments. A task that has moved within its
-     * play is found by its name.
+     * Returns the change that this iteration completed with the same arguments. A task that has
+     * moved within its play is matched by name.
      */
     Optional<FinishedChange> finished(
-            Task task, String host, int turn, String title, Supplier<String> arguments) {
+            Task task, String host, int iteration, String title, Supplier<String> arguments) {
         Position position = positions.get(task);
         if (position == null) {
             return Optional.empty();
         }
         return finishedByHost.getOrDefault(host, List.of()).reversed().stream()
-                .filter(change -> change.play() == position.play() && change.turn() == turn)
+                .filter(change -> change.play() == position.play() && change.turn() == iteration)
                 .filter(change ->
                         change.task() == position.task()
                                 || (position.uniqueName() && change.title().equals(title)))
@@ -72,7 +72,7 @@ final class ResumedTasks {
                 .findFirst();
     }
 
-    /** The result that a task of this module had in the same play, preferably this very task. */
+    /** Returns the recorded result of the nearest task with the same module in the same play. */
     Optional<Value.Fields> result(Task task, String host) {
         Position position = positions.get(task);
         if (position == null) {

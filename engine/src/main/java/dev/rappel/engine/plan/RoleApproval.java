@@ -4,15 +4,15 @@ import dev.rappel.engine.module.Act;
 import java.util.List;
 
 /**
- * What a plan approves on another host than the one it shows, because a role such as the leadership
- * has moved since.
+ * Extends a plan's approval to another host when a role, such as leadership, has moved since
+ * planning.
  */
 public final class RoleApproval {
     private RoleApproval() {}
 
     /**
      * Whether an act that follows a role is approved: the play changes the host anyway, or the task
-     * was to do the same elsewhere.
+     * was planned to do the same on another host.
      */
     public static boolean covers(PlayPlan play, TaskPlan task, String host, Act act) {
         return act.followsRole()

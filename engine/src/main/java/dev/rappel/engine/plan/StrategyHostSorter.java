@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sorts hosts by the strategy: those of {@code last} after all others, else by {@code order}, else
- * as the play has them.
+ * Sorts hosts by the play's strategy: hosts matching {@code last} go at the end, then {@code order}
+ * applies, and ties keep the play's order.
  */
 public final class StrategyHostSorter implements HostSorter {
     private final Inventory inventory;
@@ -26,15 +26,15 @@ public final class StrategyHostSorter implements HostSorter {
     }
 
     @Override
-    public List<String> of(Play play, List<String> hosts, LearnedValues world) throws Failure {
-        return decide(play, hosts, world).hosts();
+    public List<String> of(Play play, List<String> hosts, LearnedValues values) throws Failure {
+        return decide(play, hosts, values).hosts();
     }
 
     /**
-     * The decided order.
+     * The resulting order.
      *
-     * @param hosts all of them, the next one first
-     * @param last those of them that go last by the strategy
+     * @param hosts all hosts, the next one first
+     * @param last the hosts that match the strategy's {@code last}
      */
     public record Decided(List<String> hosts, List<String> last) {
         public Decided {
@@ -51,35 +51,35 @@ public final class StrategyHostSorter implements HostSorter {
     private record Ranked(String host, boolean last, Optional<Value> rank) {}
 
     /**
-     * @throws Failure of kind REFUSED that names the host and the expression when it has no value
-     *     there, or values that cannot be compared
+     * @throws Failure of kind REFUSED, naming the host and the expression, if a value is undefined
+     *     or not comparable
      */
-    public Decided decide(Play play, List<String> hosts, LearnedValues world) throws Failure {
+    public Decided decide(Play play, List<String> hosts, LearnedValues values) throws Failure {
         List<Ranked> ranked = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         for (String host : hosts) {
-            if (IncludeConditionEvaluator.skipsPlay(play, host(host), world)) {
+            if (IncludeConditionEvaluator.skipsPlay(play, host(host), values)) {
                 skipped.add(host);
                 continue;
             }
             Optional<Value> rank = Optional.empty();
             if (play.strategy().order().isPresent()) {
-                rank = Optional.of(value(play.strategy().order().get(), play, host, world));
+                rank = Optional.of(value(play.strategy().order().get(), play, host, values));
             }
             boolean last =
                     play.strategy().last().isPresent()
-                            && value(play.strategy().last().get(), play, host, world)
+                            && value(play.strategy().last().get(), play, host, values)
                                     instanceof Value.Bool(boolean truth, String _)
                             && truth;
             ranked.add(new Ranked(host, last, rank));
         }
         checkComparable(play, ranked);
         List<Ranked> sorted = new ArrayList<>(ranked);
-        // The sort is stable: equals stay in the play's order.
+        // The sort is stable, so ties keep the play's order.
         sorted.sort(Comparator.comparing(Ranked::last).thenComparing(StrategyHostSorter::compare));
         List<String> last = sorted.stream().filter(Ranked::last).map(Ranked::host).toList();
         List<String> order = new ArrayList<>(sorted.stream().map(Ranked::host).toList());
-        // Not in front, where they would take the place of a canary.
+        // Keep skipped hosts away from the front, where they would use up the canary batch.
         order.addAll(order.size() - last.size(), skipped);
         return new Decided(order, last);
     }
@@ -88,28 +88,29 @@ public final class StrategyHostSorter implements HostSorter {
         return inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
     }
 
-    private Value value(Expression expression, Play play, String name, LearnedValues world)
+    private Value value(Expression expression, Play play, String name, LearnedValues values)
             throws Failure {
         return switch (expression.evaluate(
-                play.names().bindings(host(name), List.of(), world.seen(name)))) {
+                play.names().bindings(host(name), List.of(), values.seen(name)))) {
             case EvaluationResult.Known(Value.Secret hidden) -> hidden.reveal();
             case EvaluationResult.Known(Value value) -> value;
             case EvaluationResult.Unknown(var names) ->
-                    throw undecided(
-                            expression, name, "not known there: " + String.join(", ", names));
+                    throw orderFailure(
+                            expression,
+                            name,
+                            "undefined on this host: " + String.join(", ", names));
             case EvaluationResult.Failed(var diagnostic) ->
-                    throw undecided(expression, name, diagnostic.title());
+                    throw orderFailure(expression, name, diagnostic.title());
         };
     }
 
-    private static Failure undecided(Expression expression, String host, String why) {
+    private static Failure orderFailure(Expression expression, String host, String why) {
         return Failure.of(
                         Failure.Kind.REFUSED,
                         host + ": cannot evaluate the order of hosts, `" + expression.text() + "`")
                 .why(why)
                 .help(
-                        "add a task before it that reads the value on every host, such as a"
-                                + " command with `read_only: true`: "
+                        "add an earlier task that reads the value on every host, such as a command with `read_only: true`: "
                                 + expression.span().at());
     }
 
@@ -121,7 +122,7 @@ public final class StrategyHostSorter implements HostSorter {
             }
             Kind kind = kind(one.rank().get());
             if (kind == Kind.OTHER || kind != kind(first.get())) {
-                throw undecided(
+                throw orderFailure(
                         play.strategy().order().orElseThrow(),
                         one.host(),
                         "its value cannot be compared with that of " + all.getFirst().host());

@@ -20,17 +20,16 @@ final class StrategySummary {
         }
         List<String> parts = new ArrayList<>();
         parts.add(size(strategy));
-        strategy.order().ifPresent(o -> parts.add("in the order of " + o.text()));
-        strategy.last()
-                .ifPresent(l -> parts.add("last where " + l.text() + ", decided anew each time"));
+        strategy.order().ifPresent(o -> parts.add("ordered by " + o.text()));
+        strategy.last().ifPresent(l -> parts.add("hosts with " + l.text() + " last"));
         strategy.partition()
                 .ifPresent(p ->
                         parts.add(
                                 "each "
                                         + p
-                                        + " by itself, "
+                                        + " separately, "
                                         + (strategy.parallel() == 1
-                                                ? "one after the other"
+                                                ? "one at a time"
                                                 : "up to " + strategy.parallel() + " at a time")));
         if (!strategy.soak().isZero()) {
             parts.add("wait " + DurationText.print(strategy.soak()) + " after each batch");
@@ -41,7 +40,7 @@ final class StrategySummary {
                             + " right before each interruption");
         }
         if (strategy.confirm()) {
-            parts.add("ask before each further batch");
+            parts.add("confirm each batch after the first");
         }
         return String.join(", ", parts) + "; stop at the first failure and roll that host back";
     }

@@ -7,14 +7,13 @@ import java.util.Optional;
 /**
  * One task of a plan.
  *
- * @param number counting from 0 within its play
- * @param title the task's name with its templates filled in as far as they are the same everywhere,
- *     or the module's name
+ * @param number the zero-based index within its play
+ * @param title the task's name, rendered if it is the same on all hosts, or the module's name
  * @param module the module's name
  * @param where {@code file:line:column}
- * @param follows the earlier tasks of which it asks whether they changed anything
- * @param changedEarlier the hosts for which it changed something in the run that is resumed
- * @param outlooks for each host on which it is done, in the play's order
+ * @param follows the earlier tasks whose {@code changed} result this task tests
+ * @param changedEarlier the hosts that it changed in the run being resumed
+ * @param outlooks the outcomes on each host that runs it, in the play's order
  */
 public record TaskPlan(
         int number,
@@ -30,18 +29,18 @@ public record TaskPlan(
         outlooks = List.copyOf(outlooks);
     }
 
-    /** A task of a play, both by their numbers. */
+    /** Identifies a task by play and task index. */
     public record Followed(int play, int task) {}
 
-    /** A task that asks no other one. */
+    /** A task that does not depend on another task's changes. */
     public TaskPlan(
             int number, String title, String module, String where, List<HostOutlook> outlooks) {
         this(number, title, module, where, List.of(), List.of(), outlooks);
     }
 
     /**
-     * @param host the host that it is done for
-     * @param turns one, or one for each element of a loop
+     * @param host the host that the task runs for
+     * @param turns one outcome per iteration
      */
     public record HostOutlook(String host, List<PlannedOutcome> turns) {
         public HostOutlook {
@@ -53,7 +52,7 @@ public record TaskPlan(
         }
     }
 
-    /** Whether it goes on only once a person has answered. */
+    /** Whether the task waits for user input. */
     public boolean asks() {
         return outlooks.stream()
                 .flatMap(o -> o.turns().stream())

@@ -10,72 +10,74 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Looks at hosts for the next tasks of a play before their turn comes. While a plan is made nothing
- * changes on a host, so that no look has to wait for the one before it: all of a host's go out
- * together and cost one way there and back. What turns out to be needed otherwise, because an
- * earlier task brought something to light, is asked by itself.
+ * Prefetches the observations for a play's next tasks. Planning changes nothing, so observations
+ * are independent and all of a host's can be sent in one round trip. An observation that turns out
+ * to differ, because an earlier task set a value, is run separately.
  */
 final class TaskPrefetch implements AutoCloseable {
-    /** Enough to save most round trips; few enough that the answers of many hosts fit in memory. */
+    /**
+     * The number of tasks to prefetch: enough to save most round trips, and few enough that the
+     * results of many hosts fit in memory.
+     */
     static final int TASKS = 20;
 
     private final Map<String, PrefetchedHost> hosts = new LinkedHashMap<>();
-    private final Thread looking;
+    private final Thread fetcher;
 
     /**
-     * Begins to look.
+     * Starts the prefetch.
      *
-     * @param hosts in the order in which they will be needed
-     * @param tasks those that come next
-     * @param places how many hosts may be looked at side by side
+     * @param hosts the hosts, in the order in which they will be needed
+     * @param tasks the next tasks
+     * @param forks how many hosts are observed in parallel
      */
     TaskPrefetch(
             List<Host> hosts,
             Play play,
             List<Task> tasks,
             CallResolver calls,
-            LearnedValues world,
+            LearnedValues values,
             Hosts access,
-            int places) {
-        // One of those that run once would be asked of every host.
-        List<Task> each = tasks.stream().filter(t -> !t.runOnce()).toList();
-        if (each.size() > 1) {
-            hosts.forEach(host -> this.hosts.put(host.name(), new PrefetchedHost(host, world)));
+            int forks) {
+        // Skip run_once tasks, which would otherwise be observed on every host.
+        List<Task> perHost = tasks.stream().filter(t -> !t.runOnce()).toList();
+        if (perHost.size() > 1) {
+            hosts.forEach(host -> this.hosts.put(host.name(), new PrefetchedHost(host, values)));
         }
-        looking =
+        fetcher =
                 Thread.ofVirtual()
                         .name("ahead")
-                        .start(() -> look(places, one -> one.look(play, each, calls, access)));
+                        .start(() -> look(forks, one -> one.look(play, perHost, calls, access)));
     }
 
     private interface Look {
         void at(PrefetchedHost host) throws InterruptedException;
     }
 
-    private void look(int places, Look look) {
+    private void look(int forks, Look action) {
         try {
             List<PrefetchedHost> all = List.copyOf(hosts.values());
             var _ =
-                    new Parallel(places)
+                    new Parallel(forks)
                             .each(
                                     all,
                                     host -> {
-                                        look.at(host);
+                                        action.at(host);
                                         return true;
                                     });
         } catch (InterruptedException | RuntimeException e) {
-            // The tasks are planned, or the one that is at fault meets it itself.
+            // Either planning has finished, or the affected task will hit the same error itself.
         }
     }
 
-    /** The prefetched answers of a host; none for one that was not asked. */
+    /** Returns a host's prefetched observations, which may be empty. */
     PrefetchedHost at(Host host) {
-        PrefetchedHost ahead = hosts.get(host.name());
-        return ahead == null ? PrefetchedHost.nothing(host) : ahead;
+        PrefetchedHost prefetched = hosts.get(host.name());
+        return prefetched == null ? PrefetchedHost.nothing(host) : prefetched;
     }
 
     @Override
     public void close() {
-        looking.interrupt();
+        fetcher.interrupt();
     }
 }

@@ -2,23 +2,23 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.value.NameBindings;
 
-/** The names that earlier tasks set on a host. It remembers whether any of them was used. */
+/** Wraps the values set by earlier tasks and records whether any of them was read. */
 final class TrackedNameBindings implements NameBindings {
-    private final NameBindings seen;
+    private final NameBindings delegate;
     private boolean used;
 
-    TrackedNameBindings(NameBindings seen) {
-        this.seen = seen;
+    TrackedNameBindings(NameBindings delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public Bound find(String name) {
-        Bound found = seen.find(name);
+        Bound found = delegate.find(name);
         used |= !(found instanceof Absent);
         return found;
     }
 
-    /** Whether what was worked out with it may come out otherwise after other tasks. */
+    /** Whether any value was read, so that the evaluation depends on earlier tasks. */
     boolean used() {
         return used;
     }

@@ -20,9 +20,9 @@ import java.util.SequencedMap;
 import java.util.stream.StreamSupport;
 
 /**
- * Values as JSON. Texts, whole numbers, booleans, lists and mappings are what they look like; what
- * JSON has no word for is an object with one field whose name begins with {@code $}. A secret is
- * {@code {"$secret": true}} and is gone: what reads it back gets a secret that holds nothing.
+ * Serializes values as JSON. Strings, integers, booleans, lists and maps use their JSON types;
+ * other types become an object tagged with a field whose name starts with {@code $}. A secret is
+ * written as {@code {"$secret": true}} and read back as an empty secret.
  */
 public final class ValueJson {
     private static final String SECRET = "$secret";
@@ -32,7 +32,7 @@ public final class ValueJson {
     private final KnownSecrets secrets;
 
     /**
-     * @param secrets what else must not be written, though its type does not say so
+     * @param secrets the strings to mask even in values that are not typed as secret
      */
     public ValueJson(KnownSecrets secrets) {
         this.secrets = secrets;
@@ -81,7 +81,7 @@ public final class ValueJson {
     }
 
     /**
-     * @throws IllegalArgumentException when it is not what {@link #write} makes
+     * @throws IllegalArgumentException if the node was not produced by {@link #write}
      */
     public static Value read(JsonNode node) {
         if (node.isTextual()) {

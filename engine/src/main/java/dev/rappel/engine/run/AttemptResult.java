@@ -5,12 +5,12 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.Optional;
 
-/** The result of one try of a turn. */
+/** The result of one attempt at a task iteration. */
 sealed interface AttemptResult {
     /**
-     * @param result what {@code register} gets
-     * @param facts what it published and set, by name
-     * @param begun the change that this try made; empty where there was nothing to do
+     * @param result the value for {@code register}
+     * @param facts the facts and variables that the attempt set
+     * @param begun the change that the attempt made; empty if there was nothing to do
      */
     record Well(
             Value.Fields result,
@@ -21,10 +21,10 @@ sealed interface AttemptResult {
             implements AttemptResult {}
 
     /**
-     * @param again whether another try may have more luck; never where a guard said no
+     * @param again whether a retry may succeed; never true after a guard's denial
      */
     record Failed(Failure failure, boolean again) implements AttemptResult {}
 
-    /** Nothing was done: the change interrupts a cluster member and must wait for its turn. */
+    /** Nothing was done: the change interrupts a cluster member, so the host was queued. */
     record Deferred() implements AttemptResult {}
 }

@@ -13,16 +13,14 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * The tasks that run in the background until the run ends; once a second each gives its figures.
- */
+/** Manages the background tasks of a run and samples their metrics once a second. */
 final class BackgroundTasks {
-    private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(1);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
     private final SequencedMap<String, BackgroundTask> running = new LinkedHashMap<>();
     private final TimeSource time;
     private final Consumer<Event> listener;
-    private Optional<Thread> sampling = Optional.empty();
+    private Optional<Thread> sampler = Optional.empty();
 
     BackgroundTasks(TimeSource time, Consumer<Event> listener) {
         this.time = time;
@@ -32,28 +30,28 @@ final class BackgroundTasks {
     synchronized void start(String name, Supplier<BackgroundTask> start) {
         if (!running.containsKey(name)) {
             running.put(name, start.get());
-            if (sampling.isEmpty()) {
-                sampling = Optional.of(Thread.ofVirtual().name("samples").start(this::samples));
+            if (sampler.isEmpty()) {
+                sampler = Optional.of(Thread.ofVirtual().name("samples").start(this::sampleLoop));
             }
         }
     }
 
-    private void samples() {
+    private void sampleLoop() {
         try {
             while (true) {
-                Thread.sleep(BETWEEN_SAMPLES);
+                Thread.sleep(SAMPLE_INTERVAL);
                 sample();
             }
-        } catch (InterruptedException ended) {
-            // The run has ended, and its tasks with it.
+        } catch (InterruptedException stopped) {
+            // The run has ended.
         }
     }
 
     private synchronized void sample() {
         running.forEach((name, task) -> {
-            Value.Fields figures = task.sample();
-            if (!figures.fields().isEmpty()) {
-                listener.accept(new Event.Sampled(time.now(), name, figures));
+            Value.Fields metrics = task.sample();
+            if (!metrics.fields().isEmpty()) {
+                listener.accept(new Event.Sampled(time.now(), name, metrics));
             }
         });
     }
@@ -62,16 +60,16 @@ final class BackgroundTasks {
         running.values().forEach(b -> b.phase(host, task, module, rolling));
     }
 
-    /** One short line for each, by its name. */
+    /** Returns a status line for each task, by task name. */
     synchronized Map<String, String> lines() {
         Map<String, String> lines = new LinkedHashMap<>();
         running.forEach((name, task) -> lines.put(name, task.line()));
         return lines;
     }
 
-    /** Ends all of them. One that cannot end well must not keep the others from it. */
+    /** Stops all tasks, even if some of them fail to stop cleanly. */
     synchronized void end() {
-        sampling.ifPresent(Thread::interrupt);
+        sampler.ifPresent(Thread::interrupt);
         running.forEach((name, task) -> listener.accept(end(name, task)));
         running.clear();
     }
@@ -79,9 +77,9 @@ final class BackgroundTasks {
     private Event end(String name, BackgroundTask task) {
         try {
             return new Event.BackgroundEnded(time.now(), name, task.end(), task.summary());
-        } catch (RuntimeException broken) {
+        } catch (RuntimeException e) {
             return new Event.BackgroundEnded(
-                    time.now(), name, ModuleCall.nothing(), List.of("ended badly: " + broken));
+                    time.now(), name, ModuleCall.nothing(), List.of("failed to stop: " + e));
         }
     }
 }

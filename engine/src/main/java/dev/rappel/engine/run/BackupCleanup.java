@@ -10,10 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Removes the backups that hosts keep for a rollback once nobody needs them any more, however the
- * run has ended: an old file beside the new one may be read by programs that take all of a folder.
- * Only hosts that need manual action keep everything. A backup that cannot be removed is reported
- * and does no harm.
+ * Removes rollback backups from the hosts at the end of a run, whatever its outcome: programs that
+ * load a whole directory could otherwise read a backup next to the new file. Hosts that need manual
+ * action keep their backups. A failure to remove one is only reported.
  */
 final class BackupCleanup {
     private final RunContext context;
@@ -23,39 +22,39 @@ final class BackupCleanup {
     }
 
     void tidy(List<String> hosts) throws InterruptedException {
-        Set<String> left =
+        Set<String> excluded =
                 Stream.of(Event.HostStatus.STUCK, Event.HostStatus.UNREACHABLE)
                         .flatMap(s -> context.state().hosts(s).stream())
                         .collect(Collectors.toSet());
-        List<String> reached = hosts.stream().filter(h -> !left.contains(h)).toList();
-        List<Boolean> _ = context.parallel().each(reached, this::tidy);
+        List<String> reachable = hosts.stream().filter(h -> !excluded.contains(h)).toList();
+        List<Boolean> _ = context.parallel().each(reachable, this::tidy);
     }
 
     private boolean tidy(String host) throws InterruptedException {
-        boolean all = true;
-        for (StartedChange one : context.changes().settled(host)) {
-            if (one.undo() instanceof Undo.Steps(var _, var _, List<Step> tidy)) {
-                all &= tidy(one, tidy);
+        boolean allRemoved = true;
+        for (StartedChange change : context.changes().settled(host)) {
+            if (change.undo() instanceof Undo.Steps(var _, var _, List<Step> tidy)) {
+                allRemoved &= tidy(change, tidy);
             }
         }
-        return all;
+        return allRemoved;
     }
 
-    private boolean tidy(StartedChange one, List<Step> steps) throws InterruptedException {
+    private boolean tidy(StartedChange change, List<Step> steps) throws InterruptedException {
         try {
             for (Step step : steps) {
-                Rollback.take(context.hosts().to(one.on(), one.rights()), one, step);
+                Rollback.take(context.hosts().to(change.on(), change.rights()), change, step);
             }
             return true;
         } catch (Failure failure) {
-            Failure shown = context.settings().secrets().mask(failure);
-            // Nothing was taken back: what the host's programs say tells it best.
-            String why = shown.evidence().stream().findFirst().orElseGet(shown::getMessage);
+            Failure masked = context.settings().secrets().mask(failure);
+            // Prefer the command's output: the failure's own message speaks of a rollback.
+            String why = masked.evidence().stream().findFirst().orElseGet(masked::getMessage);
             context.tell(
                     new Event.Message(
                             context.now(),
-                            one.place(),
-                            "files kept for a rollback are still there: " + why,
+                            change.place(),
+                            "could not remove the rollback backups: " + why,
                             0));
             return false;
         }

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks the interruptions of guarded services in one batch: which hosts wait for their turn, which
- * have it, and which have a member down. Thread-safe.
+ * Tracks the interruptions of guarded services in one batch: which hosts are queued, which are
+ * admitted, and which have a member down. Thread-safe.
  */
 final class BatchInterruptions {
     /**
-     * A member that was interrupted and is not back yet.
+     * A member that was interrupted and has not recovered yet.
      *
-     * @param mustReturn whether the act promised that it comes back
+     * @param mustReturn whether the interruption was declared temporary
      */
     record Open(AffectedMember member, boolean mustReturn) {}
 
@@ -38,7 +38,7 @@ final class BatchInterruptions {
         return waiting.getOrDefault(host, List.of());
     }
 
-    /** Gives these hosts the turn, and takes it from all others. */
+    /** Admits these hosts, replacing those admitted before. */
     synchronized void admit(List<String> hosts) {
         admitted.clear();
         admitted.addAll(hosts);
@@ -52,7 +52,7 @@ final class BatchInterruptions {
         open.computeIfAbsent(host, _ -> new ArrayList<>()).remove(interruption);
     }
 
-    /** The members that tasks of this host took down and that are not back yet. */
+    /** Returns the members that this host's tasks took down and that have not recovered yet. */
     synchronized List<Open> openOn(String host) {
         return List.copyOf(open.getOrDefault(host, List.of()));
     }

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The tasks of a play on the hosts of one batch, in the order of a {@link BatchSchedule}. When a
- * host fails, the others finish the task they are at, the host that failed is put back, and nothing
- * is begun any more. Other hosts keep what was done there where all their tasks are done; those
- * that are {@link UnfinishedHostRollback} are put back too.
+ * Runs the tasks of a play on one batch of hosts, in the order of a {@link BatchSchedule}. When a
+ * host fails, the others finish their current task, no new task starts, and the failed host is
+ * rolled back. Hosts that completed all tasks keep their changes; {@link UnfinishedHostRollback}
+ * handles the rest.
  */
 final class BatchRun {
     private final PlayGuards guards;
     private final RunContext context;
     private final Play play;
     private final PlayPlan plan;
-    private final HostPartitions parts;
+    private final HostPartitions partitions;
     private final List<String> hosts;
 
     BatchRun(PlayGuards guards, List<String> hosts) {
@@ -28,7 +28,7 @@ final class BatchRun {
         this.context = guards.context();
         this.play = guards.play();
         this.plan = guards.plan();
-        this.parts = guards.partitions();
+        this.partitions = guards.partitions();
         this.hosts = List.copyOf(hosts);
     }
 
@@ -43,7 +43,7 @@ final class BatchRun {
                     .forEach(host ->
                             finish(host)
                                     .forEach(change ->
-                                            context.stays(change, "is needed by others")));
+                                            context.stays(change, "is needed by other hosts")));
             return putBack(failures.get().hosts(), failures.get().task());
         }
         new StartedServicesCheck(context).settle(hosts);
@@ -51,28 +51,31 @@ final class BatchRun {
         return List.of();
     }
 
-    /** Keeps what was done for a host; returns what stays of others because this one needs it. */
+    /**
+     * Commits a host's changes; returns the changes of other hosts that it depends on, which are
+     * committed too.
+     */
     private List<StartedChange> finish(String host) {
         context.tell(new Event.HostDone(context.now(), plan.number(), host));
         return context.changes().settle(host);
     }
 
-    /** Rolls back the hosts on which something has ended that was started there. */
+    /** Rolls back the hosts on which a service started by this run has since stopped. */
     List<HostFailure> ended() throws InterruptedException {
         List<HostFailure> ended = new StartedServicesCheck(context).ended(hosts);
-        ended.forEach(wrong -> context.changes().reopen(wrong.host(), plan.number()));
-        return context.parallel().each(ended, wrong -> putBack(wrong, false));
+        ended.forEach(hostFailure -> context.changes().reopen(hostFailure.host(), plan.number()));
+        return context.parallel().each(ended, hostFailure -> putBack(hostFailure, false));
     }
 
-    /** Puts failed hosts back, and those that are half-way beside them, side by side. */
+    /** Rolls back the failed hosts and the unfinished hosts of the batch, in parallel. */
     private List<HostFailure> putBack(List<HostFailure> failed, int task)
             throws InterruptedException {
-        List<UnfinishedHostRollback.End> ends =
+        List<UnfinishedHostRollback.End> results =
                 context.parallel().each(hosts, host -> putBack(host, failed, task));
-        boolean others = ends.stream().anyMatch(UnfinishedHostRollback.End::putBack);
-        return ends.stream()
+        boolean othersRolledBack = results.stream().anyMatch(UnfinishedHostRollback.End::putBack);
+        return results.stream()
                 .flatMap(end -> end.wrong().stream())
-                .map(wrong -> others ? wrong.besideOthers() : wrong)
+                .map(hostFailure -> othersRolledBack ? hostFailure.besideOthers() : hostFailure)
                 .toList();
     }
 
@@ -80,8 +83,9 @@ final class BatchRun {
         Optional<HostFailure> own = failed.stream().filter(w -> w.host().equals(host)).findFirst();
         return own.isPresent()
                 ? new UnfinishedHostRollback.End(
-                        false, own.map(wrong -> putBack(wrong, isDelegated(task))))
-                : new UnfinishedHostRollback(context, parts, host, task).putBack(failed.getFirst());
+                        false, own.map(hostFailure -> putBack(hostFailure, isDelegated(task))))
+                : new UnfinishedHostRollback(context, partitions, host, task)
+                        .putBack(failed.getFirst());
     }
 
     private boolean isDelegated(int task) {
@@ -89,35 +93,38 @@ final class BatchRun {
     }
 
     /**
-     * @param elsewhere whether it failed on another host, which then is the one that may be away
+     * @param delegated whether the task was delegated, in which case the unreachable host may be
+     *     the delegate
      */
-    private HostFailure putBack(HostFailure wrong, boolean elsewhere) {
-        String host = wrong.host();
-        List<StartedChange> begun = context.changes().begun(host);
-        // An act in which the connection was lost has failed, even if the host was found again.
-        boolean away =
-                wrong.failure().kind() == Failure.Kind.UNREACHABLE
-                        && (begun.isEmpty() || !begun.getLast().hasFailedItself());
-        if (away && !(elsewhere && begun.isEmpty())) {
-            context.tell(new Event.HostLost(context.now(), host, wrong.failure()));
+    private HostFailure putBack(HostFailure hostFailure, boolean delegated) {
+        String host = hostFailure.host();
+        List<StartedChange> started = context.changes().begun(host);
+        // An act that lost its connection counts as failed even if the host has reconnected.
+        boolean unreachable =
+                hostFailure.failure().kind() == Failure.Kind.UNREACHABLE
+                        && (started.isEmpty() || !started.getLast().hasFailedItself());
+        if (unreachable && !(delegated && started.isEmpty())) {
+            context.tell(new Event.HostLost(context.now(), host, hostFailure.failure()));
         }
-        if (begun.isEmpty()) {
-            return wrong;
+        if (started.isEmpty()) {
+            return hostFailure;
         }
-        if (begun.stream().allMatch(b -> b.undo() instanceof Undo.Impossible)
-                && (away || begun.stream().allMatch(StartedChange::hasFailedItself))) {
-            // Nothing was done but what failed, however often it was tried, or nobody can look:
-            // there is nothing to go back to.
+        if (started.stream().allMatch(b -> b.undo() instanceof Undo.Impossible)
+                && (unreachable || started.stream().allMatch(StartedChange::hasFailedItself))) {
+            // Nothing to roll back: all changes are irreversible, and either they are the attempts
+            // that failed or
+            // the host is unreachable.
             context.changes().close(host);
-            return away ? wrong.left(begun) : wrong;
+            return unreachable ? hostFailure.left(started) : hostFailure;
         }
-        Optional<Failure> stuck = new Rollback(context, parts).undo(host, begun, false);
+        Optional<Failure> rollbackFailure =
+                new Rollback(context, partitions).undo(host, started, false);
         context.changes().close(host);
-        if (stuck.isEmpty()) {
-            return new HostFailure(host, wrong.failure(), stuck, true);
+        if (rollbackFailure.isEmpty()) {
+            return new HostFailure(host, hostFailure.failure(), rollbackFailure, true);
         }
-        return away && stuck.get().kind() == Failure.Kind.UNREACHABLE
-                ? wrong.left(begun)
-                : wrong.stuck(stuck.get(), begun);
+        return unreachable && rollbackFailure.get().kind() == Failure.Kind.UNREACHABLE
+                ? hostFailure.left(started)
+                : hostFailure.stuck(rollbackFailure.get(), started);
     }
 }

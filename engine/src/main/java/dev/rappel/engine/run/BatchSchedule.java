@@ -21,12 +21,12 @@ import java.util.stream.IntStream;
  * Runs the tasks of a play on the hosts of one batch, so that no two members of a cluster are
  * interrupted together.
  *
- * <p>Hosts go through the tasks in step. A host whose task would interrupt a cluster member is
- * deferred before it changes anything. Deferred hosts then go in waves, each with at most one
+ * <p>Hosts go through the tasks in lockstep. A host whose task would interrupt a cluster member is
+ * deferred before it changes anything. Deferred hosts then run in waves, each with at most one
  * member per cluster, and a leader only once no follower of its cluster is waiting. A host that
- * leaves a member down keeps its turn and runs ahead through the following tasks until the member
+ * leaves a member down stays admitted and runs ahead through the following tasks until the member
  * is back. Before the first wave, hosts that will start a stopped member run ahead to that task, so
- * that a run that was killed between a stop and a start can be continued.
+ * that a run that was killed between a stop and a start can be resumed.
  */
 final class BatchSchedule {
     /** Hosts that failed at a task; the batch stops there. */
@@ -144,12 +144,12 @@ final class BatchSchedule {
                 .forEach(host ->
                         IncludeConditionEvaluator.enter(
                                 play, number, context.host(host), context.values()));
-        List<String> doing = task.runOnce() ? once(task, number, due) : due;
+        List<String> executors = task.runOnce() ? once(task, number, due) : due;
         List<HostResult> results =
-                context.parallel().each(doing, host -> runOn(host, task, number));
+                context.parallel().each(executors, host -> runOn(host, task, number));
         Map<String, HostResult> resultByHost = new HashMap<>();
-        IntStream.range(0, doing.size())
-                .forEach(i -> resultByHost.put(doing.get(i), results.get(i)));
+        IntStream.range(0, executors.size())
+                .forEach(i -> resultByHost.put(executors.get(i), results.get(i)));
         List<HostFailure> failed = new ArrayList<>();
         boolean stopped = false;
         for (String host : due) {
@@ -183,7 +183,7 @@ final class BatchSchedule {
                         .name());
     }
 
-    /** Fails a host that ends the play with a member down that was only to be restarted. */
+    /** Fails a host that finishes the play while a temporarily interrupted member is still down. */
     private HostResult checkMembers(String host, int task, HostResult result) {
         if (task < play.tasks().size() - 1 || !(result instanceof HostResult.Well)) {
             return result;
@@ -200,9 +200,9 @@ final class BatchSchedule {
                                                 member.service()
                                                         + " did not come back on "
                                                         + member.host())
-                                        .why("it was interrupted, and nothing has started it again")
+                                        .why("it was interrupted and no later task started it")
                                         .help(
-                                                "start it there; after a reboot, check that its unit is enabled")))
+                                                "start the service on that host; after a reboot, check that its unit is enabled")))
                 .orElse(result);
     }
 
@@ -220,9 +220,9 @@ final class BatchSchedule {
                 if (task.runOnce()) {
                     doneOnce.add(number);
                 }
-                for (String learner : task.runOnce() ? hosts : List.of(host)) {
+                for (String recipient : task.runOnce() ? hosts : List.of(host)) {
                     run.learnt()
-                            .forEach((name, value) -> context.values().put(learner, name, value));
+                            .forEach((name, value) -> context.values().put(recipient, name, value));
                 }
             }
             return result;

@@ -6,40 +6,42 @@ import dev.rappel.engine.text.Failure;
 /**
  * A connection that was lost in the middle of a task.
  *
- * @param title the task's
- * @param on the host on which it was being done
- * @param failure how the loss showed
+ * @param title the task's title
+ * @param on the host on which the task was running
+ * @param failure the error that revealed the loss
  */
 record ConnectionLoss(String title, String on, Failure failure) {
     /**
-     * The host answers again; {@link dev.rappel.engine.module.Hosts} has ended what ran. What can
-     * be taken back will be, and is looked at then: nobody else needs to.
+     * Returns the failure for a host that has reconnected, after {@link
+     * dev.rappel.engine.module.Hosts} has killed the interrupted command. Only an irreversible
+     * change needs a manual check; others are rolled back and verified.
      */
-    Failure back(StartedChange begun) {
-        begun.failedItself();
-        boolean stays = begun.undo() instanceof Undo.Impossible;
+    Failure back(StartedChange change) {
+        change.failedItself();
+        boolean irreversible = change.undo() instanceof Undo.Impossible;
         return Failure.of(Failure.Kind.UNREACHABLE, during())
                 .why(
-                        "%s; %s is back, and the interrupted command was stopped there: %s may be half done"
+                        "%s; %s is back, and the interrupted command was stopped there: %s may be partially applied"
                                 .formatted(failure.what(), on, title))
-                .help(stays ? "look at what " + title + " may have left on " + on : "")
+                .help(irreversible ? "check what " + title + " may have left on " + on : "")
                 .evidence(failure.evidence())
                 .cause(failure);
     }
 
     /**
-     * The host does not come back, or what runs on it cannot be ended.
+     * Returns the failure for a host that stays unreachable, or whose interrupted command cannot be
+     * killed.
      *
-     * @param away why it cannot be worked on
+     * @param away the reason why the host cannot be used
      */
-    Failure away(StartedChange begun, Failure away) {
-        begun.lost();
+    Failure away(StartedChange change, Failure away) {
+        change.lost();
         return Failure.of(
                         away.kind(),
                         during()
                                 + (away.kind() == Failure.Kind.UNREACHABLE
                                         ? ", and it is still unreachable"
-                                        : ", and it cannot be worked on"))
+                                        : ", and the host cannot be used"))
                 .why(failure.what() + "; then: " + away.getMessage())
                 .help(away.help())
                 .evidence(away.evidence())

@@ -8,14 +8,14 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps tasks that several hosts delegate to one from changing the same thing there at the same
- * time. Safe for many threads.
+ * Prevents tasks that several hosts delegate to the same host from changing one resource
+ * concurrently. Thread-safe.
  */
 final class DelegatedTaskLocks {
-    private final Map<List<String>, Lock> things = new ConcurrentHashMap<>();
+    private final Map<List<String>, Lock> locks = new ConcurrentHashMap<>();
 
-    /** The lock of what an act on a host is about. */
+    /** Returns the lock for the resource that an act changes on a host. */
     Lock of(String on, Act act) {
-        return things.computeIfAbsent(List.of(on, act.place()), _ -> new ReentrantLock(true));
+        return locks.computeIfAbsent(List.of(on, act.place()), _ -> new ReentrantLock(true));
     }
 }

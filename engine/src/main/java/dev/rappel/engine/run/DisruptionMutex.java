@@ -9,11 +9,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Keeps hosts that must not all be away at once from being interrupted together: what a guard said
- * for one of them holds only while none of the others is interrupted. Safe for many threads.
+ * Serializes the interruptions of hosts that must not be down together: a guard's verdict for one
+ * of them holds only while none of the others is interrupted. Thread-safe.
  */
 final class DisruptionMutex {
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
     private final Map<Object, Part> parts = new HashMap<>();
 
@@ -23,7 +23,7 @@ final class DisruptionMutex {
         private volatile String stuck = "";
     }
 
-    /** A part of a play, held by one of its hosts. */
+    /** The lock of a partition or cluster, held for one of its hosts. */
     static final class Held implements AutoCloseable {
         private final Part part;
 
@@ -31,22 +31,26 @@ final class DisruptionMutex {
             this.part = part;
         }
 
-        /** The host could not be rolled back: from now on no other one may be taken back. */
+        /**
+         * Records that the holder's rollback failed, which forbids rolling back any other host in
+         * this scope.
+         */
         void markStuck() {
             part.stuck = part.holder;
         }
 
         /**
-         * @throws Failure of kind STUCK when another host of the part may be away for good
+         * @throws Failure of kind STUCK if another host in this scope failed to roll back and may
+         *     still be down
          */
         void sparesAnother() throws Failure {
             if (!part.stuck.isEmpty() && !part.stuck.equals(part.holder)) {
-                throw Failure.of(Failure.Kind.STUCK, part.holder + " was left as it is")
+                throw Failure.of(Failure.Kind.STUCK, part.holder + " was not rolled back")
                         .why(
                                 part.stuck
                                         + " could not be rolled back, and the two must not be"
                                         + " down together")
-                        .help("bring " + part.stuck + " back first, then look at " + part.holder);
+                        .help("bring " + part.stuck + " back first, then check " + part.holder);
             }
         }
 
@@ -57,23 +61,23 @@ final class DisruptionMutex {
     }
 
     /**
-     * Waits until no other host of the part is interrupted.
+     * Waits until no other host in the scope is being interrupted.
      *
-     * @param scope what the hosts have in common: their partition or their cluster
-     * @param host the one that is to be interrupted
-     * @param says gets what is waited for, where that lasts
+     * @param scope the partition or cluster that the hosts share
+     * @param host the host to interrupt
+     * @param progress receives a progress message if the wait is long
      */
-    Held take(Object scope, String host, Consumer<String> says) throws InterruptedException {
+    Held take(Object scope, String host, Consumer<String> progress) throws InterruptedException {
         Part part;
         synchronized (parts) {
             part = parts.computeIfAbsent(scope, _ -> new Part());
         }
-        String told = "";
-        while (!part.lock.tryLock(SOON.toMillis(), TimeUnit.MILLISECONDS)) {
+        String reported = "";
+        while (!part.lock.tryLock(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             String holder = part.holder;
-            if (!holder.equals(told)) {
-                says.accept("waiting for " + holder + ": the two must not be down together");
-                told = holder;
+            if (!holder.equals(reported)) {
+                progress.accept("waiting for " + holder + ": the two must not be down together");
+                reported = holder;
             }
         }
         part.holder = host;

@@ -20,26 +20,25 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Sends the large files of the next batch to its hosts while one batch is worked on: a roll mostly
- * waits for services, and the network has nothing to do meanwhile. They go to {@link Upload#early},
- * from where the task that needs them has them without a wait; nothing that belongs to the host is
- * touched before its turn. Whatever keeps a file from going early is no trouble: it goes when its
- * task comes, which then tells what is wrong.
+ * Uploads the next batch's large files while the current batch runs, since a rolling play mostly
+ * waits for services and leaves the network idle. Files are staged at {@link Upload#early}, so the
+ * host's own files are untouched until its batch starts. Failures are ignored: the task then
+ * uploads the file itself and reports any error.
  */
 final class EarlyUpload implements AutoCloseable {
-    private static final Duration SHORT = Duration.ofMinutes(1);
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(1);
 
-    /** A wait that nobody wonders about. */
-    private static final Duration SOON = Duration.ofSeconds(2);
+    /** Waits shorter than this are not reported. */
+    private static final Duration REPORT_AFTER = Duration.ofSeconds(2);
 
-    /** Nobody waits longer than that for a host that is gone. */
-    private static final Duration CLEANING = Duration.ofSeconds(10);
+    /** Bounds the cleanup, as the host may be unreachable. */
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * $1 the files' size together. The plan has seen that there is room for each where it goes, and
-     * that must stay so.
+     * Creates the staging directory; $1 is the total size of the files. Requires ample free space,
+     * so that staging does not use up the space that the plan found at the destinations.
      */
-    private static final String PLACE =
+    private static final String CREATE_STAGING =
             """
             # Makes a place for files that are sent early
             d=%s
@@ -49,7 +48,7 @@ final class EarlyUpload implements AutoCloseable {
             """
                     .formatted(Upload.EARLY);
 
-    private static final String GONE =
+    private static final String REMOVE_STAGING =
             """
             # Takes away files that were sent early
             rm -rf %1$s %2$s%1$s
@@ -59,7 +58,7 @@ final class EarlyUpload implements AutoCloseable {
     private final RunContext context;
     private final Play play;
     private final PlayPlan plan;
-    private final Map<String, Thread> sending = new LinkedHashMap<>();
+    private final Map<String, Thread> uploads = new LinkedHashMap<>();
 
     EarlyUpload(RunContext context, Play play, PlayPlan plan) {
         this.context = context;
@@ -67,25 +66,25 @@ final class EarlyUpload implements AutoCloseable {
         this.plan = plan;
     }
 
-    /** Begins to send what the plan foresees for these hosts, to each only once. */
+    /** Starts the planned uploads for these hosts, at most once per host. */
     void begin(List<String> hosts) {
         for (String host : hosts) {
-            List<Upload> files = large(host);
+            List<Upload> files = largeFiles(host);
             if (!files.isEmpty()) {
-                sending.computeIfAbsent(
+                uploads.computeIfAbsent(
                         host, _ -> Thread.ofVirtual().start(() -> send(host, files)));
             }
         }
     }
 
-    private List<Upload> large(String host) {
+    private List<Upload> largeFiles(String host) {
         return plan.tasks().stream()
                 // Delegated tasks send their files to another host.
                 .filter(task -> play.tasks().get(task.number()).delegateTo().isEmpty())
                 .flatMap(task -> task.on(host).stream())
                 .flatMap(on -> on.turns().stream())
-                .flatMap(turn ->
-                        turn instanceof PlannedOutcome.Acts(var acts, var _, var _)
+                .flatMap(outcome ->
+                        outcome instanceof PlannedOutcome.Acts(var acts, var _, var _)
                                 ? acts.stream()
                                 : Stream.empty())
                 .flatMap(act -> act.steps().stream())
@@ -101,56 +100,60 @@ final class EarlyUpload implements AutoCloseable {
 
     private void send(String host, List<Upload> files) {
         try {
-            HostAccess access = hosts(host);
+            HostAccess access = connect(host);
             long size = files.stream().mapToLong(f -> f.content().size()).sum();
-            if (access.run(Script.of(PLACE, SHORT, new Value.Whole(size))).ok()) {
+            if (access.run(Script.of(CREATE_STAGING, SCRIPT_TIMEOUT, new Value.Whole(size))).ok()) {
                 for (Upload file : files) {
                     access.upload(file);
                 }
             }
-        } catch (Failure late) {
-            // It goes with its task, which tells the reason if there still is one.
+        } catch (Failure ignored) {
+            // The task uploads the file itself and reports the error if it persists.
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Only root has a place for them; who logs in as root need not become it. */
-    private HostAccess hosts(String host) throws Failure, InterruptedException {
+    /**
+     * Connects as root if the play does: only root can write to the staging directory. The login
+     * user may already be root.
+     */
+    private HostAccess connect(String host) throws Failure, InterruptedException {
         RunAs root = RunAs.of("root");
         boolean becomes = context.calls().rights(play, context.host(host)).contains(root);
         return context.hosts().to(host, becomes ? root : RunAs.LOGIN);
     }
 
-    /** Waits for what is on its way to these hosts; says so where that takes long. */
+    /** Waits for the uploads to these hosts, and reports a long wait. */
     void end(List<String> hosts) throws InterruptedException {
         for (String host : hosts) {
-            Thread one = sending.get(host);
-            if (one != null && !context.stop().breakable(() -> one.join(SOON))) {
+            Thread one = uploads.get(host);
+            if (one != null && !context.stop().breakable(() -> one.join(REPORT_AFTER))) {
                 Event.TaskPlace place =
                         new Event.TaskPlace(plan.number(), 0, 0, host, "large files");
-                context.tell(new Event.Message(context.now(), place, "are still on their way", 0));
+                context.tell(
+                        new Event.Message(context.now(), place, "are still being uploaded", 0));
                 boolean _ = context.stop().breakable(() -> one.join(Duration.ofDays(1)));
             }
         }
     }
 
-    /** Stops what is on its way, and leaves nothing behind. */
+    /** Cancels pending uploads and removes the staged files. */
     @Override
     public void close() {
-        sending.values().forEach(Thread::interrupt);
+        uploads.values().forEach(Thread::interrupt);
         List<Thread> cleaning =
-                sending.entrySet().stream()
+                uploads.entrySet().stream()
                         .map(one ->
                                 Thread.ofVirtual().start(() -> clean(one.getKey(), one.getValue())))
                         .toList();
         boolean interrupted = false;
         for (Thread one : cleaning) {
             try {
-                if (!one.join(CLEANING)) {
+                if (!one.join(CLEANUP_TIMEOUT)) {
                     one.interrupt();
                 }
-            } catch (InterruptedException hurried) {
+            } catch (InterruptedException e) {
                 interrupted = true;
                 one.interrupt();
             }
@@ -163,10 +166,10 @@ final class EarlyUpload implements AutoCloseable {
     private void clean(String host, Thread sender) {
         try {
             sender.join();
-            var _ = hosts(host).run(Script.of(GONE, SHORT));
-        } catch (Failure gone) {
-            // Such a file is found and used, or taken away, by the next run that sends it.
-        } catch (InterruptedException hurried) {
+            var _ = connect(host).run(Script.of(REMOVE_STAGING, SCRIPT_TIMEOUT));
+        } catch (Failure ignored) {
+            // The next run that uploads the file reuses or removes it.
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Asks the guards before each disruption of a turn: the play's and the module's, then the guard of
- * every affected service. Two hosts that ask at the same moment would each be told that the other
- * is up, so the partition or the cluster stays locked while an exclusive verdict is in use.
+ * Checks the guards before each disruption in a task iteration: the play's and the module's, then
+ * that of every affected service. Two hosts checked concurrently would each see the other as up, so
+ * the partition or cluster stays locked while an exclusive verdict is in use.
  */
 final class GuardCheck implements AutoCloseable {
     /** A problem that returns after this many remedies needs an operator. */
@@ -52,7 +52,7 @@ final class GuardCheck implements AutoCloseable {
         this.ready = ready;
     }
 
-    /** Finds the members that the acts interrupt; false if the host must wait for its turn. */
+    /** Finds the members that the acts interrupt; returns false if the host was queued. */
     boolean requestTurn(List<Act> acts) throws Failure, InterruptedException {
         List<AffectedMember> all = new ArrayList<>();
         for (Act act : acts) {
@@ -69,7 +69,7 @@ final class GuardCheck implements AutoCloseable {
     /**
      * Returns the refusal, or empty if the act may be performed.
      *
-     * @param number the act's position in its change, from 0
+     * @param number the zero-based index of the act in its change
      */
     Optional<AttemptResult> ask(
             int number, Act act, StartedChange change, Guard guard, Remedy remedy)
@@ -85,7 +85,7 @@ final class GuardCheck implements AutoCloseable {
             } else {
                 releasePartition();
             }
-            verdict = askServices(number, membersOf(act), allowed);
+            verdict = checkServices(number, membersOf(act), allowed);
         }
         context.tell(new Event.GuardAsked(context.now(), place, act, verdict));
         return switch (verdict) {
@@ -105,7 +105,7 @@ final class GuardCheck implements AutoCloseable {
         };
     }
 
-    private GuardVerdict askServices(
+    private GuardVerdict checkServices(
             int number, List<AffectedMember> members, GuardVerdict.Allowed own)
             throws Failure, InterruptedException {
         if (members.isEmpty()) {
@@ -160,7 +160,7 @@ final class GuardCheck implements AutoCloseable {
         return verdict;
     }
 
-    /** A remedy that fails leaves the denial in place, and the run stops for that. */
+    /** Runs a remedy. If it fails, the denial stands and stops the run. */
     private void remedy(int number, Act act, Remedy remedy) throws Failure, InterruptedException {
         TimeSource.Stopwatch watch = context.time().stopwatch();
         context.keep(new Event.ActStarted(context.now(), place, number, act, true));
@@ -201,7 +201,7 @@ final class GuardCheck implements AutoCloseable {
     }
 
     private boolean lockPartition() throws InterruptedException {
-        // Stored at once, so that it is released even if the run is asked to stop now.
+        // Store the lock immediately, so that it is released even if a stop is requested now.
         partitionLock =
                 Optional.of(
                         context.disruptionLocks()

@@ -13,30 +13,35 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * A guard's answer, with its age. This machine may fall asleep between the answer and what it
- * allows, and neither its clocks nor this process notice that in time; so the host itself refuses
- * what comes too late, by its own uptime, which was read before the guard was asked.
+ * Limits how long a guard's verdict stays valid. The control machine may be suspended between the
+ * verdict and the act, and neither its clocks nor this process notice that in time. So the host
+ * itself rejects a late act, by comparing its uptime with a reading taken before the guard check.
  *
- * <p>{@code /proc/uptime} goes on while a host sleeps and is not set by anybody (proc(5)). A
- * container has one of its own, which is as good: both readings come from there.
+ * <p>{@code /proc/uptime} includes time spent in suspend and cannot be set (proc(5)). A container's
+ * own uptime works too, as both readings come from the same source.
  */
 final class GuardVerdictExpiry {
-    /** Seconds; the least that an answer is good for. */
-    private static final int GOOD = 3;
+    /** How long the first verdict is valid, in seconds. */
+    private static final int BASE_VALIDITY_SECONDS = 3;
 
-    /** The number of times it is asked, each with twice the time, as a slow cluster needs it. */
+    /**
+     * The maximum number of guard checks; the validity doubles with each, to allow for slow
+     * clusters.
+     */
     static final int TRIES = 4;
 
-    private static final Duration READ = Duration.ofSeconds(30);
+    private static final Duration UPTIME_TIMEOUT = Duration.ofSeconds(30);
 
     static final String UPTIME = "read -r up rest < /proc/uptime && echo \"${up%%.*}\"";
 
-    /** The status and the words with which a host refuses; together no program's own. */
+    /**
+     * The exit status that, together with {@link #OLD} on stderr, identifies an expired verdict.
+     */
     static final int STATUS = 76;
 
     static final String OLD = "rappel: the answer of the guard is too old";
 
-    /** Comes before the script that interrupts. */
+    /** Prepended to the disruptive script. */
     static final String CHECK =
             """
             read -r rappel_up rappel_rest < /proc/uptime
@@ -46,58 +51,61 @@ final class GuardVerdictExpiry {
             """
                     .replace("OLD", OLD);
 
-    private final String asked;
-    private final int good;
+    private final String uptimeAtCheck;
+    private final int validitySeconds;
     private final Optional<Step> interrupts;
     private boolean checked;
-    private boolean old;
+    private boolean expired;
 
-    private GuardVerdictExpiry(String asked, int good, Optional<Step> interrupts) {
-        this.asked = asked;
-        this.good = good;
+    private GuardVerdictExpiry(
+            String uptimeAtCheck, int validitySeconds, Optional<Step> interrupts) {
+        this.uptimeAtCheck = uptimeAtCheck;
+        this.validitySeconds = validitySeconds;
         this.interrupts = interrupts;
     }
 
     /**
-     * Begins to count; the guard is to be asked right after.
+     * Reads the host's uptime; call this right before the guard check.
      *
-     * @param tries which try it is, counted from 1
-     * @param steps those that the guard is to allow
+     * @param attempt the attempt number, starting at 1
+     * @param steps the steps that the verdict will cover
      */
-    static GuardVerdictExpiry from(HostAccess host, int tries, List<Step> steps)
+    static GuardVerdictExpiry from(HostAccess host, int attempt, List<Step> steps)
             throws Failure, InterruptedException {
-        ScriptResult reply = host.run(Script.of(UPTIME, READ).having(Script.Impact.NONE));
+        ScriptResult reply = host.run(Script.of(UPTIME, UPTIME_TIMEOUT).having(Script.Impact.NONE));
         return new GuardVerdictExpiry(
                 reply.out().strip(),
-                GOOD << (tries - 1),
+                BASE_VALIDITY_SECONDS << (attempt - 1),
                 steps.stream().filter(Step.Run.class::isInstance).findFirst());
     }
 
-    /** Whether the host refused what was allowed; nothing of it was done there. */
+    /**
+     * Whether the host rejected the act, without running any of it, because the verdict had
+     * expired.
+     */
     boolean isOld() {
-        return old;
+        return expired;
     }
 
-    /** The reason why the guard is asked once more. */
+    /** Returns the progress message for a repeated guard check. */
     String again() {
         return "the guard check was older than "
-                + good
-                + "s when the host was to be interrupted: checking again";
+                + validitySeconds
+                + "s when the interruption was due: checking again";
     }
 
     /**
-     * Each answer was too old.
+     * Returns the failure to report when every verdict has expired.
      *
-     * @param title of what it was to allow
+     * @param title the title of the guarded operation
      */
     Failure tooSlow(String title) {
         return Failure.of(Failure.Kind.REFUSED, title + " is not safe now")
                 .why(
-                        "the hosts answered too slowly: each guard check had expired, the last"
-                                + " one after "
-                                + good
+                        "the hosts responded too slowly: every guard check expired, the last one after "
+                                + validitySeconds
                                 + "s")
-                .help("find out why the hosts answer so slowly");
+                .help("find out why the hosts are responding slowly");
     }
 
     /** Runs scripts on the host that is to be interrupted. */
@@ -106,14 +114,14 @@ final class GuardVerdictExpiry {
         ScriptResult run(Script script) throws Failure, InterruptedException;
     }
 
-    /** Runs a script; the one that interrupts only as long as the answer is good. */
+    /** Runs a script; the disruptive one runs only if the verdict is still valid. */
     ScriptResult run(Shell shell, Script script) throws Failure, InterruptedException {
         if (checked || !interrupts(script)) {
             return shell.run(script);
         }
-        ScriptResult reply = shell.run(dated(script));
+        ScriptResult reply = shell.run(withExpiryCheck(script));
         if (reply.status() == STATUS && reply.err().strip().equals(OLD)) {
-            old = true;
+            expired = true;
             throw Failure.of(Failure.Kind.REFUSED, "the guard check has expired");
         }
         checked = true;
@@ -126,14 +134,15 @@ final class GuardVerdictExpiry {
                 .orElse(script.impact() instanceof Script.Impact.Any);
     }
 
-    private Script dated(Script script) throws Failure {
-        if (!asked.matches("[0-9]{1,12}")) {
+    private Script withExpiryCheck(Script script) throws Failure {
+        if (!uptimeAtCheck.matches("[0-9]{1,12}")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the host's uptime")
-                    .help("mount /proc there: it tells how old a guard check is");
+                    .help(
+                            "mount /proc on the host: Rappel needs it to measure the age of a guard check");
         }
         SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
-        environment.put("rappel_asked", new Value.Text(asked));
-        environment.put("rappel_good", new Value.Whole(good));
+        environment.put("rappel_asked", new Value.Text(uptimeAtCheck));
+        environment.put("rappel_good", new Value.Whole(validitySeconds));
         return new Script(
                 CHECK + script.text(),
                 script.parameters(),

@@ -7,40 +7,39 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Tells machines that the inventory has under several names, and keeps tasks of these names from
- * working there at the same time: each would meet the half-done work of the other. Safe for many
- * threads.
+ * Detects machines that appear in the inventory under several names and serializes their tasks,
+ * which would otherwise see each other's partial changes. Thread-safe.
  */
 final class HostAliases {
     private final Hosts hosts;
-    private final Map<String, String> names = new ConcurrentHashMap<>();
-    private final Map<String, Lock> several = new ConcurrentHashMap<>();
+    private final Map<String, String> canonicalNames = new ConcurrentHashMap<>();
+    private final Map<String, Lock> locks = new ConcurrentHashMap<>();
 
     HostAliases(Hosts hosts) {
         this.hosts = hosts;
     }
 
-    /** A host is locked: from now on it is known which machine it is. */
+    /** Records which machine a host is; call this once the host is locked. */
     void add(String host) {
         String machine = hosts.machine(host);
-        names.put(host, machine);
+        canonicalNames.put(host, machine);
         if (!machine.equals(host)) {
-            several.putIfAbsent(machine, new ReentrantLock(true));
+            locks.putIfAbsent(machine, new ReentrantLock(true));
         }
     }
 
-    /** The name that all names of a machine have in common. */
+    /** Returns the canonical name of the host's machine. */
     String of(String host) {
-        return names.getOrDefault(host, host);
+        return canonicalNames.getOrDefault(host, host);
     }
 
     boolean hasSeveralNames(String host) {
-        return several.containsKey(of(host));
+        return locks.containsKey(of(host));
     }
 
-    /** Keeps the other names of a machine waiting until it is closed; no one where it has one. */
+    /** Locks the machine against its other names; does nothing if it has only one. */
     Hold take(String host) throws InterruptedException {
-        Lock lock = several.get(of(host));
+        Lock lock = locks.get(of(host));
         if (lock == null) {
             return () -> {};
         }
@@ -48,7 +47,7 @@ final class HostAliases {
         return lock::unlock;
     }
 
-    /** The time in which a machine is worked on under one of its names. */
+    /** Exclusive use of a machine under one of its names. */
     interface Hold extends AutoCloseable {
         @Override
         void close();

@@ -8,17 +8,16 @@ import java.util.Optional;
 /**
  * The failure of a run on one host.
  *
- * @param failure why
- * @param stuck why it could not be rolled back
- * @param putBack whether something was taken back, and all of it
+ * @param stuck why the rollback failed, if it did
+ * @param putBack whether there were changes and all of them were rolled back
  */
 record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolean putBack) {
     /**
-     * The failure of a whole run: the worst that became of a host gives its kind.
+     * Combines host failures into the run's failure, whose kind is that of the worst outcome.
      *
-     * @param touched whether the run changed anything anywhere
+     * @param changed whether the run changed any host
      */
-    static Failure together(List<HostFailure> all, boolean touched) {
+    static Failure together(List<HostFailure> all, boolean changed) {
         Optional<HostFailure> stuck = all.stream().filter(w -> w.stuck().isPresent()).findFirst();
         if (stuck.isPresent()) {
             return stuck(stuck.get()).evidence(others(stuck.get(), all));
@@ -27,17 +26,19 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
                 all.stream()
                         .filter(HostFailure::isAway)
                         .findFirst()
-                        .orElseGet(() -> backOrFirst(all));
+                        .orElseGet(() -> primaryFailure(all));
         Failure failure = first.failure();
         Failure named =
-                Failure.of(kind(first, touched), who(first, all) + ": " + failure.what())
+                Failure.of(kind(first, changed), describeHosts(first, all) + ": " + failure.what())
                         .why(failure.why())
                         .help(help(first, all))
                         .evidence(others(first, all));
         return failure.getCause() == null ? named : named.cause(failure.getCause());
     }
 
-    /** Each locked host is freed by a command of its own, below the line that is for all. */
+    /**
+     * Returns the first failure's help, followed by the unlock command of every other locked host.
+     */
     private static String help(HostFailure first, List<HostFailure> all) {
         List<String> lines = new ArrayList<>(first.failure().help().lines().toList());
         if (first.failure().kind() == Failure.Kind.LOCKED) {
@@ -51,18 +52,18 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         return String.join("\n", lines);
     }
 
-    private static HostFailure backOrFirst(List<HostFailure> all) {
-        List<HostFailure> back = all.stream().filter(HostFailure::putBack).toList();
-        List<HostFailure> some = back.isEmpty() ? all : back;
-        // A guard that says no may only have seen what another host's failure left.
-        return some.stream()
+    private static HostFailure primaryFailure(List<HostFailure> all) {
+        List<HostFailure> rolledBack = all.stream().filter(HostFailure::putBack).toList();
+        List<HostFailure> candidates = rolledBack.isEmpty() ? all : rolledBack;
+        // A guard's denial may be only a consequence of another host's failure.
+        return candidates.stream()
                 .filter(w -> w.failure().kind() != Failure.Kind.REFUSED)
                 .findFirst()
-                .orElse(some.getFirst());
+                .orElse(candidates.getFirst());
     }
 
-    /** The host, and how many failed like it. */
-    private static String who(HostFailure first, List<HostFailure> all) {
+    /** Names the host and the number of others with the same failure. */
+    private static String describeHosts(HostFailure first, List<HostFailure> all) {
         long more =
                 all.stream().filter(w -> w.failure().what().equals(first.failure().what())).count()
                         - 1;
@@ -74,82 +75,82 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         return !putBack && failure.kind() == Failure.Kind.UNREACHABLE;
     }
 
-    /**
-     * The host cannot be reached, and this was begun on it and is not rolled back: what a person
-     * must look at once it is back.
-     */
-    HostFailure left(List<StartedChange> begun) {
-        return new HostFailure(host, failure.help(left(failure.help(), begun)), stuck, putBack);
+    /** Adds help that lists the changes to check once the unreachable host is back. */
+    HostFailure left(List<StartedChange> changes) {
+        return new HostFailure(host, failure.help(left(failure.help(), changes)), stuck, putBack);
     }
 
     /**
-     * The same failure, of a host that could not be rolled back.
+     * Returns this failure with a failed rollback.
      *
-     * @param begun what was to be taken back
+     * @param changes the changes that should have been rolled back
      */
-    HostFailure stuck(Failure why, List<StartedChange> begun) {
+    HostFailure stuck(Failure why, List<StartedChange> changes) {
         boolean lost = why.kind() == Failure.Kind.UNREACHABLE;
         return new HostFailure(
-                host, failure, Optional.of(lost ? why.help(left(why.help(), begun)) : why), false);
+                host,
+                failure,
+                Optional.of(lost ? why.help(left(why.help(), changes)) : why),
+                false);
     }
 
-    /** Other hosts of its batch were put back: so the run took something back, if nothing here. */
+    /**
+     * Marks this failure as rolled back because other hosts of its batch were, even if this host
+     * had no changes.
+     */
     HostFailure besideOthers() {
         return isAway() || stuck.isPresent() ? this : new HostFailure(host, failure, stuck, true);
     }
 
-    private String left(String first, List<StartedChange> begun) {
+    private String left(String first, List<StartedChange> changes) {
         StringBuilder help = new StringBuilder(first);
         help.append(help.isEmpty() ? "" : "\n")
                 .append("once ")
                 .append(host)
                 .append(
-                        " answers again, check these changes, which were started there and not rolled back:");
-        begun.forEach(b -> help.append("\n  ").append(b.line()));
+                        " is reachable again, check these changes, which were started there and not rolled back:");
+        changes.forEach(b -> help.append("\n  ").append(b.line()));
         return help.toString();
     }
 
-    /**
-     * Advises another run: it goes on with the host that was rolled back, and finds the others
-     * done.
-     */
+    /** Appends the advice to run again, which continues with the rolled-back host. */
     static String goOn(String help) {
         return (help.isEmpty() ? "" : help + "; ")
                 + "once that is fixed, run it again: it continues with this host";
     }
 
-    private static Failure.Kind kind(HostFailure first, boolean touched) {
+    private static Failure.Kind kind(HostFailure first, boolean changed) {
         if (first.putBack()) {
             return Failure.Kind.PUT_BACK;
         }
         if (first.isAway()) {
             return Failure.Kind.UNREACHABLE;
         }
-        return touched ? Failure.Kind.FAILED : first.failure().kind();
+        return changed ? Failure.Kind.FAILED : first.failure().kind();
     }
 
-    private static Failure stuck(HostFailure wrong) {
-        Failure why = wrong.stuck().orElse(wrong.failure());
+    private static Failure stuck(HostFailure failed) {
+        Failure why = failed.stuck().orElse(failed.failure());
         return Failure.of(
                         Failure.Kind.STUCK,
-                        wrong.host()
+                        failed.host()
                                 + ": "
-                                + wrong.failure().what()
+                                + failed.failure().what()
                                 + ", and it could not be rolled back")
                 .why(
-                        wrong.failure().why().isEmpty()
+                        failed.failure().why().isEmpty()
                                 ? why.getMessage()
-                                : wrong.failure().why() + "; then: " + why.getMessage())
-                .help(why.help().isEmpty() ? lookAt(wrong) : why.help());
+                                : failed.failure().why() + "; then: " + why.getMessage())
+                .help(why.help().isEmpty() ? manualCheckHelp(failed) : why.help());
     }
 
-    /** Advises to look at the host, with the help that there was before the rollback. */
-    private static String lookAt(HostFailure wrong) {
-        String help = wrong.failure().help();
-        return "look at " + wrong.host() + " yourself" + (help.isEmpty() ? "" : "; " + help);
+    /** Advises a manual check of the host, followed by the original failure's help. */
+    private static String manualCheckHelp(HostFailure failed) {
+        String help = failed.failure().help();
+        return "check " + failed.host() + " manually" + (help.isEmpty() ? "" : "; " + help);
     }
 
-    /** The evidence, and what else went wrong elsewhere. */
+    /** Returns the first failure's evidence, followed by the failures of the other hosts. */
     private static List<String> others(HostFailure first, List<HostFailure> all) {
         return java.util.stream.Stream.concat(
                         java.util.stream.Stream.concat(

@@ -22,22 +22,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks the hosts again for the facts that decide the order of a play. What was seen before the last
- * batch is not good enough: that batch may have moved a role from one host to another.
+ * Re-reads the facts that decide a play's host order, because the previous batch may have moved a
+ * role from one host to another.
  */
 final class HostOrderFactsRefresh {
     private final RunContext context;
     private final List<Play> plays;
-    private final HostPartitions parts;
+    private final HostPartitions partitions;
     private final int number;
 
     /**
-     * @param plays those up to the one that rolls, that one included
+     * @param plays the plays up to and including the rolling one
      */
-    HostOrderFactsRefresh(RunContext context, List<Play> plays, HostPartitions parts) {
+    HostOrderFactsRefresh(RunContext context, List<Play> plays, HostPartitions partitions) {
         this.context = context;
         this.plays = List.copyOf(plays);
-        this.parts = parts;
+        this.partitions = partitions;
         this.number = plays.size() - 1;
     }
 
@@ -46,11 +46,11 @@ final class HostOrderFactsRefresh {
         if (names.isEmpty()) {
             return;
         }
-        List<Optional<HostResult>> ends =
+        List<Optional<HostResult>> results =
                 context.parallel().each(hosts, host -> refresh(names, host));
-        for (Optional<HostResult> end : ends) {
-            if (end.isPresent()) {
-                switch (end.get()) {
+        for (Optional<HostResult> result : results) {
+            if (result.isPresent()) {
+                switch (result.get()) {
                     case HostResult.Failed(String host, Failure failure) ->
                             throw Failure.of(
                                             failure.kind(),
@@ -86,24 +86,24 @@ final class HostOrderFactsRefresh {
 
     private void refresh(Play play, Task task, String host) throws Failure, InterruptedException {
         List<Value.Fields> results = new ArrayList<>();
-        List<CallResolver.Turn> turns =
+        List<CallResolver.Turn> iterations =
                 context.calls().turns(play, task, context.host(host), context.values().seen(host));
-        for (CallResolver.Turn turn : turns) {
-            CallResolution prepared = turn.prepare(context.values().seen(host));
+        for (CallResolver.Turn iteration : iterations) {
+            CallResolution prepared = iteration.prepare(context.values().seen(host));
             if (prepared instanceof CallResolution.Ready<?, ?> ready) {
-                look(ready, task, host).ifPresent(results::add);
+                observe(ready, task, host).ifPresent(results::add);
             } else if (prepared instanceof CallResolution.Skipped) {
                 results.add(RegisteredResultBuilder.skipped());
             }
         }
         // A missing result would need the task to run again, and the stale one must not be used.
-        boolean complete = !results.isEmpty() && results.size() == turns.size();
+        boolean complete = !results.isEmpty() && results.size() == iterations.size();
         new TaskEvaluation(play, task, context.host(host), context.values().seen(host))
                 .register(context.values(), results, complete);
     }
 
-    /** The result, where the task has nothing to do. */
-    private <A extends Record, S> Optional<Value.Fields> look(
+    /** Refreshes the task's facts; returns its result if the task has nothing to change. */
+    private <A extends Record, S> Optional<Value.Fields> observe(
             CallResolution.Ready<A, S> ready, Task task, String host)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
@@ -115,7 +115,7 @@ final class HostOrderFactsRefresh {
                                         () ->
                                                 TaskHostAccess.hosts(
                                                         context,
-                                                        parts,
+                                                        partitions,
                                                         place,
                                                         ready.on(),
                                                         ready.rights()),
@@ -126,7 +126,7 @@ final class HostOrderFactsRefresh {
             if (value.isPresent()) {
                 context.values().put(host, fact.name(), value.get());
             } else {
-                // An old answer must not pass for a fresh one.
+                // Don't keep a stale value.
                 context.values().later(host, fact.name());
             }
         }

@@ -25,10 +25,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks, before a play's first change on a host, that the host is still the one that was planned:
- * that its service has not been replaced and, in a roll, that later tasks will not need anything
- * unapproved. The roll then stops before the host instead of in the middle of it, and an edit by
- * somebody else cannot be mistaken for the effect of a command.
+ * Checks, before a play's first change on a host, that the host still matches the plan: its service
+ * has not been replaced and, in a rolling play, later tasks need no unapproved acts. The run then
+ * stops before the host rather than partway through it, and an external edit cannot be mistaken for
+ * the effect of a command.
  */
 record HostPrecheck(
         RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
@@ -80,7 +80,7 @@ record HostPrecheck(
 
     /**
      * Observes only the tasks that overwrite files or follow an unpredictable act; the others are
-     * checked exactly when their turn comes.
+     * checked exactly when they run.
      */
     private void checkLaterTasks(Event.TaskPlace place) throws Failure, InterruptedException {
         List<Act> earlier = new ArrayList<>();
@@ -112,16 +112,19 @@ record HostPrecheck(
     private void checkTask(Event.TaskPlace place, int number, NameBindings names, List<Act> before)
             throws Failure, InterruptedException {
         List<PlannedOutcome> outcomes = outcomes(number);
-        List<CallResolver.Turn> turns =
+        List<CallResolver.Turn> iterations =
                 context.calls().turns(play, play.tasks().get(number), host, names);
         List<Act> earlier = new ArrayList<>(before);
-        for (int turn = 0; turn < Math.min(turns.size(), outcomes.size()); turn++) {
-            PlannedOutcome outcome = outcomes.get(turn);
+        for (int iteration = 0;
+                iteration < Math.min(iterations.size(), outcomes.size());
+                iteration++) {
+            PlannedOutcome outcome = outcomes.get(iteration);
             if ((outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Acts)
-                    && turns.get(turn).prepare(names) instanceof CallResolution.Ready<?, ?> ready
+                    && iterations.get(iteration).prepare(names)
+                            instanceof CallResolution.Ready<?, ?> ready
                     && ready.mayChangeHost()
                     && ready.finished().isEmpty()) {
-                PlannedActs planned = PlannedActs.of(plan, number, host.name(), turn, false);
+                PlannedActs planned = PlannedActs.of(plan, number, host.name(), iteration, false);
                 List<Act> unapproved =
                         planned.unapproved(
                                 context.stop().breakable(() -> needed(place, ready, earlier)),
@@ -151,7 +154,7 @@ record HostPrecheck(
                     ? some.acts()
                     : List.of();
         } catch (Failure notObservableYet) {
-            return List.of(); // The task reports that itself if it is still so in its turn.
+            return List.of(); // The task reports the error itself if it persists.
         }
     }
 }

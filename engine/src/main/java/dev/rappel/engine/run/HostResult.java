@@ -11,6 +11,6 @@ sealed interface HostResult {
     /** The work stopped at a safe point, as requested. */
     record Stopped() implements HostResult {}
 
-    /** The task waits for the host's turn to interrupt a cluster member. */
+    /** The task is queued until the host may interrupt a cluster member. */
     record Deferred() implements HostResult {}
 }

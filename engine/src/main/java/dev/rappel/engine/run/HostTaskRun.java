@@ -32,27 +32,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** One task on one host: its turns one after the other, each repeated where the task says so. */
+/** Runs one task on one host: each loop iteration in order, with retries. */
 final class HostTaskRun {
     private final PlayGuards guards;
     private final BatchInterruptions interruptions;
     private final RunContext context;
     private final Play play;
     private final PlayPlan plan;
-    private final HostPartitions parts;
+    private final HostPartitions partitions;
     private final Task task;
     private final int number;
     private final Host host;
     private final List<Value.Fields> results = new ArrayList<>();
     private final SequencedMap<String, Value> facts = new LinkedHashMap<>();
 
-    /** The failure of the last try of a turn. */
-    private Optional<Failure> lastTry = Optional.empty();
+    /** The failure of the current iteration's latest attempt. */
+    private Optional<Failure> lastFailure = Optional.empty();
 
-    /** The turns that are not done yet; empty before the first {@link #run}. */
-    private final Deque<CallResolver.Turn> pendingTurns = new ArrayDeque<>();
+    /** The remaining iterations; empty before the first {@link #run}. */
+    private final Deque<CallResolver.Turn> pendingIterations = new ArrayDeque<>();
 
-    private int nextTurn;
+    private int nextIteration;
 
     HostTaskRun(
             PlayGuards guards,
@@ -65,13 +65,13 @@ final class HostTaskRun {
         this.context = guards.context();
         this.play = guards.play();
         this.plan = guards.plan();
-        this.parts = guards.partitions();
+        this.partitions = guards.partitions();
         this.task = task;
         this.number = number;
         this.host = context.host(host);
     }
 
-    /** The names for later tasks: facts, variables that were set, the registered result. */
+    /** Returns the values for later tasks: facts, variables and the registered result. */
     SequencedMap<String, Value> learnt() {
         SequencedMap<String, Value> all = new LinkedHashMap<>(facts);
         task.register()
@@ -81,14 +81,17 @@ final class HostTaskRun {
         return all;
     }
 
-    /** Does all turns. After {@link HostResult.Deferred}, another call continues with that turn. */
+    /**
+     * Runs all iterations. After {@link HostResult.Deferred}, the next call continues with the
+     * deferred one.
+     */
     HostResult run() throws InterruptedException {
-        if (pendingTurns.isEmpty()) {
-            pendingTurns.addAll(context.calls().turns(play, task, host, seen()));
+        if (pendingIterations.isEmpty()) {
+            pendingIterations.addAll(context.calls().turns(play, task, host, seen()));
         }
-        for (; !pendingTurns.isEmpty(); pendingTurns.remove(), nextTurn++) {
+        for (; !pendingIterations.isEmpty(); pendingIterations.remove(), nextIteration++) {
             context.stop().check();
-            HostResult result = turn(nextTurn, pendingTurns.element());
+            HostResult result = turn(nextIteration, pendingIterations.element());
             if (!(result instanceof HostResult.Well)) {
                 return result;
             }
@@ -96,12 +99,12 @@ final class HostTaskRun {
         return new HostResult.Well();
     }
 
-    /** The names on the host, with those of earlier turns. */
+    /** Returns the host's values, including those set by earlier iterations. */
     private NameBindings seen() {
         NameBindings before = context.values().seen(host.name());
         return name -> {
-            Value told = facts.get(name);
-            return told == null ? before.find(name) : new NameBindings.Known(told);
+            Value fact = facts.get(name);
+            return fact == null ? before.find(name) : new NameBindings.Known(fact);
         };
     }
 
@@ -109,10 +112,10 @@ final class HostTaskRun {
         return new TaskEvaluation(play, task, host, seen());
     }
 
-    private HostResult turn(int turn, CallResolver.Turn begins) throws InterruptedException {
-        CallResolution prepared = begins.prepare(seen());
+    private HostResult turn(int turn, CallResolver.Turn iteration) throws InterruptedException {
+        CallResolution resolution = iteration.prepare(seen());
         String title =
-                prepared instanceof CallResolution.Ready<?, ?> ready
+                resolution instanceof CallResolution.Ready<?, ?> ready
                         ? ready.title()
                         : CallResolver.title(task, evaluation().names());
         Event.TaskPlace place =
@@ -126,11 +129,11 @@ final class HostTaskRun {
         context.tell(new Event.TaskStarted(context.now(), place));
         context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
         try {
-            new HostPrecheck(context, play, plan, parts, host).before(place);
+            new HostPrecheck(context, play, plan, partitions, host).before(place);
         } catch (Failure drifted) {
             return failed(place, drifted, watch);
         }
-        return switch (prepared) {
+        return switch (resolution) {
             case CallResolution.Skipped(String condition) -> {
                 results.add(RegisteredResultBuilder.skipped());
                 end(place, Event.TaskEnd.SKIPPED, condition, watch);
@@ -140,16 +143,16 @@ final class HostTaskRun {
                     failed(
                             place,
                             Failure.of(Failure.Kind.REFUSED, place.title())
-                                    .why("not known here: " + String.join(", ", names))
+                                    .why("undefined on this host: " + String.join(", ", names))
                                     .help("the task that sets it did not run on " + host.name()),
                             watch);
             case CallResolution.Wrong(Diagnostic diagnostic) ->
-                    failed(place, wrong(place, diagnostic), watch);
-            case CallResolution.Ready<?, ?> ready -> tries(place, begins, ready, watch);
+                    failed(place, invalidTask(place, diagnostic), watch);
+            case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
         };
     }
 
-    private static Failure wrong(Event.TaskPlace place, Diagnostic diagnostic) {
+    private static Failure invalidTask(Event.TaskPlace place, Diagnostic diagnostic) {
         return Failure.of(Failure.Kind.REFUSED, place.title())
                 .why(
                         diagnostic.title()
@@ -157,46 +160,47 @@ final class HostTaskRun {
                 .help(String.join("; ", diagnostic.helps()));
     }
 
-    private HostResult tries(
+    private HostResult runAttempts(
             Event.TaskPlace place,
-            CallResolver.Turn begins,
+            CallResolver.Turn iteration,
             CallResolution.Ready<?, ?> ready,
             TimeSource.Stopwatch watch)
             throws InterruptedException {
-        lastTry = Optional.empty();
+        lastFailure = Optional.empty();
         try {
-            return repeat(place, begins, ready, watch);
+            return repeat(place, iteration, ready, watch);
         } catch (InterruptedException stopped) {
-            // There is no next try: what the last one began, and did not bring to its end, has
-            // failed. Nothing has where the task only waits for something to come true.
-            boolean begun =
+            // Stopped between retries: if an attempt started a change and failed, the task has
+            // failed. A task that
+            // was only polling has not.
+            boolean started =
                     context.changes().begun(host.name()).stream()
                             .anyMatch(b -> b.place().equals(place));
-            if (lastTry.isEmpty() || !begun) {
+            if (lastFailure.isEmpty() || !started) {
                 throw stopped;
             }
-            return failed(place, lastTry.get(), watch);
+            return failed(place, lastFailure.get(), watch);
         }
     }
 
     private HostResult repeat(
             Event.TaskPlace place,
-            CallResolver.Turn begins,
+            CallResolver.Turn iteration,
             CallResolution.Ready<?, ?> first,
             TimeSource.Stopwatch watch)
             throws InterruptedException {
-        int tries = 1 + task.retry().map(RetrySettings::retries).orElse(0);
+        int maxAttempts = 1 + task.retry().map(RetrySettings::retries).orElse(0);
         CallResolution.Ready<?, ?> ready = first;
         for (int n = 1; ; n++) {
             AttemptResult done = attempt(place, ready);
-            lastTry =
+            lastFailure =
                     done instanceof AttemptResult.Failed(Failure failure, boolean _)
                             ? Optional.of(failure)
                             : Optional.empty();
-            AttemptResult attempt = judged(done, n, tries);
+            AttemptResult attempt = checkUntil(done, n, maxAttempts);
             switch (attempt) {
-                case AttemptResult.Well well -> {
-                    well(place, well, watch);
+                case AttemptResult.Well success -> {
+                    well(place, success, watch);
                     return new HostResult.Well();
                 }
                 case AttemptResult.Deferred _ -> {
@@ -207,15 +211,20 @@ final class HostTaskRun {
                                     "queued: the members of a cluster are interrupted one at a time"));
                     return new HostResult.Deferred();
                 }
-                case AttemptResult.Failed(Failure failure, boolean again) -> {
-                    if (!again || n >= tries) {
+                case AttemptResult.Failed(Failure failure, boolean retry) -> {
+                    if (!retry || n >= maxAttempts) {
                         return failed(place, failure, watch);
                     }
                     context.tell(
                             new Event.Progress(
                                     context.now(),
                                     place,
-                                    "try " + n + " of " + tries + ": " + failure.getMessage()));
+                                    "attempt "
+                                            + n
+                                            + " of "
+                                            + maxAttempts
+                                            + ": "
+                                            + failure.getMessage()));
                 }
             }
             Duration delay = task.retry().map(RetrySettings::delay).orElse(Duration.ZERO);
@@ -225,8 +234,8 @@ final class HostTaskRun {
                                 context.time().pause(delay);
                                 return true;
                             });
-            if (begins.prepare(seen()) instanceof CallResolution.Ready<?, ?> again) {
-                ready = again.withoutFinished();
+            if (iteration.prepare(seen()) instanceof CallResolution.Ready<?, ?> retry) {
+                ready = retry.withoutFinished();
             }
         }
     }
@@ -239,61 +248,61 @@ final class HostTaskRun {
         try (HostAliases.Hold _ = context.machines().take(ready.on())) {
             return new ModuleCallRun<>(
                             context,
-                            parts,
+                            partitions,
                             place,
                             ready,
                             plannedActs,
                             task.register().filter(play.names().secrets()::contains).isPresent(),
-                            new PlayGuardTasks(context, parts, play, place),
+                            new PlayGuardTasks(context, partitions, play, place),
                             new TaskGuards(guards, interruptions, task, place))
                     .attempt();
-        } catch (RuntimeException broken) {
-            // A module's own mistake must not keep what it began from being taken back.
+        } catch (RuntimeException bug) {
+            // A bug in a module must not prevent the rollback of its changes.
             return new AttemptResult.Failed(
                     Failure.of(
                                     Failure.Kind.FAILED,
-                                    "the module " + task.module().name() + " is broken")
-                            .why(String.valueOf(broken))
-                            .help("please report it, with the log of this run")
-                            .cause(broken),
+                                    "internal error in module " + task.module().name())
+                            .why(String.valueOf(bug))
+                            .help("please report this bug and attach the log of this run")
+                            .cause(bug),
                     false);
         }
     }
 
-    /** Applies the task's own conditions to a successful try. */
-    private AttemptResult judged(AttemptResult attempt, int n, int tries) {
-        if (!(attempt instanceof AttemptResult.Well well) || task.retry().isEmpty()) {
+    /** Checks the task's {@code until} conditions after a successful attempt. */
+    private AttemptResult checkUntil(AttemptResult attempt, int n, int maxAttempts) {
+        if (!(attempt instanceof AttemptResult.Well success) || task.retry().isEmpty()) {
             return attempt;
         }
         NameBindings names = evaluation().names();
-        NameBindings own = task.register().map(r -> names.with(r, well.result())).orElse(names);
+        NameBindings own = task.register().map(r -> names.with(r, success.result())).orElse(names);
         for (var until : task.retry().get().until()) {
             NameBindings now =
                     name ->
-                            Optional.ofNullable(well.facts().fields().get(name))
+                            Optional.ofNullable(success.facts().fields().get(name))
                                     .<NameBindings.Bound>map(NameBindings.Known::new)
                                     .orElseGet(() -> own.find(name));
             EvaluationResult outcome = until.evaluate(now);
             if (!(outcome instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)))
                     || !truth) {
-                well.begun().ifPresent(StartedChange::failedItself);
+                success.begun().ifPresent(StartedChange::failedItself);
                 String seen =
                         outcome instanceof EvaluationResult.Failed(Diagnostic diagnostic)
                                 ? diagnostic.title()
                                 : ValueText.line(
                                         ConditionEvaluator.seen(
                                                 until, now, context.settings().secrets()));
-                boolean last = n >= tries;
-                String times = "it was tried " + n + (n == 1 ? " time" : " times");
+                boolean last = n >= maxAttempts;
+                String times = "tried " + n + (n == 1 ? " time" : " times");
                 return new AttemptResult.Failed(
                         Failure.of(
                                         Failure.Kind.FAILED,
-                                        (last ? "never came true: " : "not true yet: ")
+                                        (last ? "condition never met: " : "condition not met yet: ")
                                                 + until.text())
                                 .why(!last ? seen : seen.isEmpty() ? times : times + ": " + seen)
                                 .help(
-                                        "where it only needs more time, raise `retries` ("
-                                                + (tries - 1)
+                                        "if it only needs more time, raise `retries` ("
+                                                + (maxAttempts - 1)
                                                 + ") or `delay`"),
                         true);
             }
@@ -301,18 +310,23 @@ final class HostTaskRun {
         return attempt;
     }
 
-    private void well(Event.TaskPlace place, AttemptResult.Well well, TimeSource.Stopwatch watch) {
-        hide(task.register(), well.result());
-        well.facts().fields().forEach((name, value) -> hide(Optional.of(name), value));
-        results.add(well.result());
-        facts.putAll(well.facts().fields());
-        well.message().ifPresent(m -> message(place, m));
-        context.tell(new Event.ResultKnown(context.now(), place, well.result(), well.facts()));
-        end(place, well.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME, "", watch);
+    private void well(
+            Event.TaskPlace place, AttemptResult.Well success, TimeSource.Stopwatch watch) {
+        maskIfSecret(task.register(), success.result());
+        success.facts().fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
+        results.add(success.result());
+        facts.putAll(success.facts().fields());
+        success.message().ifPresent(m -> message(place, m));
+        context.tell(
+                new Event.ResultKnown(context.now(), place, success.result(), success.facts()));
+        end(place, success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME, "", watch);
     }
 
-    /** Masks the value of a name that the play calls secret, before it is written anywhere. */
-    private void hide(Optional<String> name, Value value) {
+    /**
+     * Registers the value for masking if the play declares its name secret. Must run before the
+     * value is logged.
+     */
+    private void maskIfSecret(Optional<String> name, Value value) {
         if (name.filter(play.names().secrets()::contains).isPresent()) {
             SecretTexts.tellAll(value, context.settings().secrets()::add);
         }
@@ -331,7 +345,9 @@ final class HostTaskRun {
         context.tell(new Event.Message(context.now(), place, text, message.verbosity()));
     }
 
-    /** The value without the marks by which the journal tells types apart. */
+    /**
+     * Converts a value to plain JSON types, so that it is printed without the journal's type tags.
+     */
     private static Value plain(Value value) {
         return UntypedDecoder.map(
                 value,

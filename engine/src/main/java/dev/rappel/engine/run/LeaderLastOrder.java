@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the leader of a guarded cluster out of the next batch of a rolling play while one of its
- * followers is still to come, and lets hosts that start a stopped member go first. Only candidates
- * for the next batch are queried, and only in plays that interrupt a member or may do so.
+ * Keeps the leader of a guarded cluster out of the next batch of a rolling play while any of its
+ * followers is pending, and moves hosts that start a stopped member to the front. Only candidates
+ * for the next batch are queried, and only in plays that may interrupt a member.
  */
 final class LeaderLastOrder {
     private final PlayGuards guards;

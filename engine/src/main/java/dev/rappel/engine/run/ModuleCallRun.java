@@ -24,33 +24,33 @@ import java.util.SequencedMap;
 import java.util.concurrent.locks.Lock;
 
 /**
- * One call of a module on a host, for a task or one element of its loop: observe, compare with the
- * plan, and for each act ask the guard, write the journal, act; then observe once more.
+ * Runs one module call on a host: observes, compares with the plan, then checks the guard, journals
+ * and performs each act, and finally observes again to verify the result.
  */
 final class ModuleCallRun<A extends Record, S> {
-    private static final Duration BREATH = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The time in which a host that is back must become observable. */
-    private static final Duration SIGHT = Duration.ofSeconds(30);
+    /** How long a reconnected host may take to become observable. */
+    private static final Duration OBSERVE_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunContext context;
-    private final HostPartitions parts;
+    private final HostPartitions partitions;
     private final Event.TaskPlace place;
     private final CallResolution.Ready<A, S> ready;
     private final Module<A, S> module;
     private final PlannedActs plannedActs;
     private final boolean secretResult;
-    private final GuardCheck guarding;
+    private final GuardCheck guardCheck;
     private final PlayGuardTasks guard;
     private final TaskGuards services;
     private ModuleCall<A> call;
     private boolean changed;
-    private boolean alone;
-    private Optional<StartedChange> own = Optional.empty();
+    private boolean exclusive;
+    private Optional<StartedChange> startedChange = Optional.empty();
 
     ModuleCallRun(
             RunContext context,
-            HostPartitions parts,
+            HostPartitions partitions,
             Event.TaskPlace place,
             CallResolution.Ready<A, S> ready,
             PlannedActs plannedActs,
@@ -60,14 +60,14 @@ final class ModuleCallRun<A extends Record, S> {
         this.guard = guard;
         this.services = services;
         this.context = context;
-        this.parts = parts;
+        this.partitions = partitions;
         this.place = place;
         this.ready = ready;
         this.module = ready.module();
         this.plannedActs = plannedActs;
         this.secretResult = secretResult;
-        this.alone = !plannedActs.isShared();
-        this.guarding = new GuardCheck(services, ready);
+        this.exclusive = !plannedActs.isShared();
+        this.guardCheck = new GuardCheck(services, ready);
         this.call = ready.call();
     }
 
@@ -82,7 +82,7 @@ final class ModuleCallRun<A extends Record, S> {
                                             .flatMap(change -> change.acts().stream())
                                             .toList(),
                                     done ->
-                                            again(() ->
+                                            retryOnce(() ->
                                                     context.stop()
                                                             .breakable(() ->
                                                                     HostObserver.at(
@@ -91,28 +91,28 @@ final class ModuleCallRun<A extends Record, S> {
                                                                                     done)))));
             if (recalled.isPresent()) {
                 call = recalled.get().ready().call();
-                return well(recalled.get().state());
+                return succeeded(recalled.get().state());
             }
-            state = look();
+            state = observeInterruptibly();
         } catch (Failure failure) {
             return new AttemptResult.Failed(failure, failure.kind() != Failure.Kind.UNREACHABLE);
         }
         return switch (module.diff(state, call)) {
             case Change.None<S>() -> {
                 if ((plannedActs.isShared() || context.machines().hasSeveralNames(ready.on()))
-                        && own.isEmpty()) {
+                        && startedChange.isEmpty()) {
                     context.changes().found(place.host(), ready);
                 }
-                yield well(state);
+                yield succeeded(state);
             }
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                     new AttemptResult.Failed(
                             Failure.of(Failure.Kind.REFUSED, ready.title()).why(why).help(help),
                             lifted != Change.Lifted.NEVER);
-            case Change.Some<S> some when meetsOthers(some.acts()) ->
-                    afterOthers(some.acts().getFirst());
+            case Change.Some<S> some when mayConflict(some.acts()) ->
+                    attemptUnderLock(some.acts().getFirst());
             case Change.Some<S> some -> {
-                try (guarding) {
+                try (guardCheck) {
                     yield change(state, some);
                 }
             }
@@ -120,11 +120,11 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     /**
-     * Whether other hosts' tasks may be changing the same thing now. A program that may change
-     * anything may also take long: it waits for others only where it makes or ends something.
+     * Whether tasks of other hosts may be changing the same resource. Arbitrary commands can run
+     * for a long time, so they are serialized only if they create, remove or interrupt something.
      */
-    private boolean meetsOthers(List<Act> acts) {
-        return !alone
+    private boolean mayConflict(List<Act> acts) {
+        return !exclusive
                 && switch (acts.getFirst().kind()) {
                     case CREATE, REMOVE, INTERRUPT -> true;
                     case CHANGE -> !ready.changesAnything(acts);
@@ -132,44 +132,47 @@ final class ModuleCallRun<A extends Record, S> {
                 };
     }
 
-    /** Waits for others that work on the same thing, then looks at what is left to do. */
-    private AttemptResult afterOthers(Act act) throws InterruptedException {
-        Lock thing = context.targetLocks().of(ready.on(), act);
-        thing.lockInterruptibly();
+    /** Takes the resource's lock, then observes again to see what is left to do. */
+    private AttemptResult attemptUnderLock(Act act) throws InterruptedException {
+        Lock lock = context.targetLocks().of(ready.on(), act);
+        lock.lockInterruptibly();
         try {
-            alone = true;
+            exclusive = true;
             return attempt();
         } finally {
-            thing.unlock();
+            lock.unlock();
         }
     }
 
     private TaskHostAccess host() throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, parts, place, ready.on(), ready.rights());
+        return TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.rights());
     }
 
-    private S look() throws Failure, InterruptedException {
-        return again(() -> context.stop().breakable(this::seen));
+    private S observeInterruptibly() throws Failure, InterruptedException {
+        return retryOnce(() -> context.stop().breakable(this::observe));
     }
 
-    private S seen() throws Failure, InterruptedException {
+    private S observe() throws Failure, InterruptedException {
         return HostObserver.at(this::host, module.observe(call));
     }
 
-    /** Reads twice: the connection may have broken a moment before. */
-    private static <S> S again(StopRequest.Wait<S, Failure> look)
+    /**
+     * Retries an observation once if the host is unreachable, as the connection may have just
+     * broken.
+     */
+    private static <S> S retryOnce(StopRequest.Wait<S, Failure> observation)
             throws Failure, InterruptedException {
         try {
-            return look.end();
+            return observation.end();
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
-            return look.end();
+            return observation.end();
         }
     }
 
-    private AttemptResult well(S state) {
+    private AttemptResult succeeded(S state) {
         SequencedMap<String, Value> names = new LinkedHashMap<>(module.facts(state).fields());
         names.putAll(module.variables(state, call).fields());
         return new AttemptResult.Well(
@@ -178,7 +181,7 @@ final class ModuleCallRun<A extends Record, S> {
                 changed,
                 new Value.Fields(names),
                 module.message(state, call),
-                own);
+                startedChange);
     }
 
     private AttemptResult change(S before, Change.Some<S> some) throws InterruptedException {
@@ -190,16 +193,16 @@ final class ModuleCallRun<A extends Record, S> {
                     false);
         }
         try {
-            if (!guarding.requestTurn(some.acts())) {
+            if (!guardCheck.requestTurn(some.acts())) {
                 return new AttemptResult.Deferred();
             }
         } catch (Failure failure) {
             return failed(failure);
         }
         Undo undo = module.undo(before, call, some);
-        StartedChange begun =
+        StartedChange inProgress =
                 new StartedChange(services, ready, undo, earlier -> differs(some.acts(), earlier));
-        own = Optional.of(begun);
+        startedChange = Optional.of(inProgress);
         context.tell(
                 new Event.ChangeStarted(
                         context.now(),
@@ -211,17 +214,17 @@ final class ModuleCallRun<A extends Record, S> {
                         undo));
         for (int i = 0; i < some.acts().size(); i++) {
             context.stop().check();
-            Optional<AttemptResult> failed = act(i, some.acts(), begun);
+            Optional<AttemptResult> failed = act(i, some.acts(), inProgress);
             if (failed.isPresent()) {
                 return failed.get();
             }
         }
-        AttemptResult proved = prove();
-        if (proved instanceof AttemptResult.Failed(Failure failure, boolean _)
+        AttemptResult verified = verify();
+        if (verified instanceof AttemptResult.Failed(Failure failure, boolean _)
                 && failure.kind() == Failure.Kind.FAILED) {
-            begun.failedItself();
+            inProgress.failedItself();
         }
-        return proved;
+        return verified;
     }
 
     /** The result of a task that registers a secret is not masked yet, so it is withheld. */
@@ -234,15 +237,15 @@ final class ModuleCallRun<A extends Record, S> {
         return new Event.Receipt(ready.arguments().get(), new Value.Fields(fields));
     }
 
-    /** Whether the host is not as it was before these acts. */
+    /** Returns how the host differs from its state before these acts; empty if it was restored. */
     private Optional<String> differs(List<Act> planned, List<Act> earlier)
             throws Failure, InterruptedException {
         S seen = HostObserver.at(this::host, module.observe(ready.call()));
         // Earlier changes are rolled back too, but these acts were planned with them in place.
         S then = module.predict(seen, ready.call(), earlier);
         return switch (module.diff(then, ready.call())) {
-            case Change.None<S>() -> Optional.of("it is still as the task wants it");
-            // Results of earlier tasks are gone with their changes.
+            case Change.None<S>() -> Optional.of("the task's change is still in place");
+            // The results of earlier tasks were rolled back with their changes.
             case Change.Blocked<S>(String why, String _, var lifted) ->
                     lifted != Change.Lifted.NEVER && !earlier.isEmpty()
                             ? Optional.empty()
@@ -254,7 +257,7 @@ final class ModuleCallRun<A extends Record, S> {
                                                     p -> fresh.stream().anyMatch(f -> isSame(p, f)))
                             ? Optional.empty()
                             : Optional.of(
-                                    "the task would now do something else: "
+                                    "the task would now make different changes: "
                                             + String.join(
                                                     "; ", fresh.stream().map(Act::line).toList()));
         };
@@ -267,33 +270,38 @@ final class ModuleCallRun<A extends Record, S> {
                 && one.details().equals(other.details());
     }
 
-    /** Empty when it was done. */
-    private Optional<AttemptResult> act(int number, List<Act> acts, StartedChange begun)
+    /** Performs one act; returns empty on success. */
+    private Optional<AttemptResult> act(int number, List<Act> acts, StartedChange inProgress)
             throws InterruptedException {
         Act act = acts.get(number);
         boolean changes = act.kind().changes();
         TimeSource.Stopwatch watch = context.time().stopwatch();
         try {
-            // Before the guard is asked: what it says is old once a lost host has come back.
+            // Connect before the guard check: a verdict would be stale after waiting for a
+            // reconnect.
             TaskHostAccess host = host();
             if (act.disrupts()) {
                 Optional<AttemptResult> denied =
-                        guarded(host.interrupting(guarding.membersOf(act)), number, act, begun);
+                        guarded(
+                                host.interrupting(guardCheck.membersOf(act)),
+                                number,
+                                act,
+                                inProgress);
                 if (denied.isPresent()) {
                     return denied;
                 }
             } else {
-                begin(number, act, begun);
-                done(changes ? module.act(host, call, act) : again(() -> checked(act)));
+                begin(number, act, inProgress);
+                done(changes ? module.act(host, call, act) : retryOnce(() -> runCheck(act)));
             }
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.FAILED) {
-                begun.failedItself();
+                inProgress.failedItself();
             }
-            if (!begun.acts().contains(act) || failure.kind() != Failure.Kind.UNREACHABLE) {
+            if (!inProgress.acts().contains(act) || failure.kind() != Failure.Kind.UNREACHABLE) {
                 return Optional.of(failed(failure));
             }
-            Optional<Failure> lost = afterLoss(failure, begun);
+            Optional<Failure> lost = afterLoss(failure, inProgress);
             if (lost.isPresent()) {
                 return Optional.of(new AttemptResult.Failed(lost.get(), false));
             }
@@ -319,74 +327,74 @@ final class ModuleCallRun<A extends Record, S> {
         }
         try {
             context.keep(ended);
-            guarding.awaitMembers(act, begun);
+            guardCheck.awaitMembers(act, inProgress);
             return Optional.empty();
         } catch (Failure failure) {
             return Optional.of(new AttemptResult.Failed(failure, false));
         }
     }
 
-    private void begin(int number, Act act, StartedChange begun) throws Failure {
+    private void begin(int number, Act act, StartedChange inProgress) throws Failure {
         Event started = new Event.ActStarted(context.now(), place, number, act, false);
         if (!act.kind().changes()) {
             context.tell(started);
             return;
         }
         context.keep(started);
-        if (begun.acts().isEmpty()) {
-            context.changes().begin(place.host(), begun);
+        if (inProgress.acts().isEmpty()) {
+            context.changes().begin(place.host(), inProgress);
         }
-        begun.add(act);
+        inProgress.add(act);
     }
 
-    /** Interrupts the host while the guard's yes is fresh; empty when it was done. */
+    /** Performs a disruptive act while the guard's verdict is valid; returns empty on success. */
     private Optional<AttemptResult> guarded(
-            TaskHostAccess host, int number, Act act, StartedChange begun)
+            TaskHostAccess host, int number, Act act, StartedChange inProgress)
             throws Failure, InterruptedException {
-        for (int tries = 1; ; tries++) {
-            GuardVerdictExpiry answer = GuardVerdictExpiry.from(host, tries, act.steps());
+        for (int attempt = 1; ; attempt++) {
+            GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, attempt, act.steps());
             Optional<AttemptResult> denied =
-                    guarding.ask(
+                    guardCheck.ask(
                             number,
                             act,
-                            begun,
-                            () -> again(() -> asked(act)),
+                            inProgress,
+                            () -> retryOnce(() -> guardVerdict(act)),
                             remedy -> module.act(host(), call, remedy));
             if (denied.isPresent()) {
                 return denied;
             }
-            begin(number, act, begun);
+            begin(number, act, inProgress);
             try {
-                done(module.act(guarding.isExclusive() ? host.allowed(answer) : host, call, act));
+                done(module.act(guardCheck.isExclusive() ? host.allowed(expiry) : host, call, act));
                 return Optional.empty();
             } catch (Failure failure) {
-                if (!answer.isOld()) {
+                if (!expiry.isOld()) {
                     throw failure;
                 }
-                refused(number, act, begun);
-                if (tries == GuardVerdictExpiry.TRIES) {
+                refused(number, act, inProgress);
+                if (attempt == GuardVerdictExpiry.TRIES) {
                     return Optional.of(
-                            new AttemptResult.Failed(answer.tooSlow(ready.title()), false));
+                            new AttemptResult.Failed(expiry.tooSlow(ready.title()), false));
                 }
-                host.reportProgress(answer.again());
+                host.reportProgress(expiry.again());
             }
         }
     }
 
-    /** The host did nothing of an act that was to begin. */
-    private void refused(int number, Act act, StartedChange begun) throws Failure {
+    /** Records that the host rejected an act without running any of it. */
+    private void refused(int number, Act act, StartedChange inProgress) throws Failure {
         context.keep(new Event.ActRefused(context.now(), place, number));
-        begun.refused(act);
-        if (begun.acts().isEmpty()) {
-            context.changes().notBegun(place.host(), begun);
+        inProgress.refused(act);
+        if (inProgress.acts().isEmpty()) {
+            context.changes().notBegun(place.host(), inProgress);
         }
     }
 
-    private GuardVerdict asked(Act act) throws Failure, InterruptedException {
+    private GuardVerdict guardVerdict(Act act) throws Failure, InterruptedException {
         return context.stop().breakable(() -> guard.verdict(() -> module.guard(host(), call, act)));
     }
 
-    private Value.Fields checked(Act act) throws Failure, InterruptedException {
+    private Value.Fields runCheck(Act act) throws Failure, InterruptedException {
         return context.stop().breakable(() -> module.act(host(), call, act));
     }
 
@@ -397,48 +405,49 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     /**
-     * After a lost connection only looking again can tell.
+     * Reconnects after a lost connection and observes whether the act completed.
      *
-     * @return empty when it was done
+     * @return empty if it did
      */
-    private Optional<Failure> afterLoss(Failure loss, StartedChange begun)
+    private Optional<Failure> afterLoss(Failure loss, StartedChange inProgress)
             throws InterruptedException {
-        ConnectionLoss told = new ConnectionLoss(ready.title(), ready.on(), loss);
+        ConnectionLoss connectionLoss = new ConnectionLoss(ready.title(), ready.on(), loss);
         new Reconnector(context, place, ready.on()).markLost(loss);
         try {
             HostAccess _ = host();
-        } catch (Failure away) {
-            return Optional.of(told.away(begun, away));
+        } catch (Failure error) {
+            return Optional.of(connectionLoss.away(inProgress, error));
         }
-        if (settles()) {
+        if (converges()) {
             return Optional.empty();
         }
-        return Optional.of(told.back(begun));
+        return Optional.of(connectionLoss.back(inProgress));
     }
 
     /**
-     * Whether the host is as wanted, now or once what goes on there has ended: one that boots may
-     * be starting the very service that the act was to start.
+     * Whether the host reaches the desired state within the module's settling time. A booting host
+     * may still be starting the service that the act was meant to start.
      */
-    private boolean settles() throws InterruptedException {
+    private boolean converges() throws InterruptedException {
         TimeSource.Stopwatch watch = context.time().stopwatch();
-        Duration given = SIGHT;
-        boolean told = false;
+        Duration given = OBSERVE_TIMEOUT;
+        boolean reported = false;
         while (true) {
             try {
-                S now = seen();
+                S now = observe();
                 if (module.diff(now, call) instanceof Change.None<S>) {
                     return true;
                 }
                 given = module.settlingTime(now, call);
-            } catch (Failure unseen) {
-                // A host that boots may not tell yet; one that never does is told like not done.
+            } catch (Failure ignored) {
+                // A booting host may not be observable yet; if it never is, the act counts as
+                // incomplete.
             }
             if (watch.elapsed().compareTo(given) >= 0) {
                 return false;
             }
-            if (!told) {
-                told = true;
+            if (!reported) {
+                reported = true;
                 context.tell(
                         new Event.Progress(
                                 context.now(),
@@ -446,9 +455,9 @@ final class ModuleCallRun<A extends Record, S> {
                                 ready.on()
                                         + " is back; waiting up to "
                                         + DurationText.print(given)
-                                        + " for commands that still run there"));
+                                        + " for running commands to finish"));
             }
-            context.time().pause(BREATH);
+            context.time().pause(POLL_INTERVAL);
         }
     }
 
@@ -459,24 +468,24 @@ final class ModuleCallRun<A extends Record, S> {
         call = call.done(new Value.Fields(all));
     }
 
-    private AttemptResult prove() throws InterruptedException {
+    private AttemptResult verify() throws InterruptedException {
         S after;
         try {
-            // Not broken off by a wish to stop: what has been done is to be known as done.
-            after = again(this::seen);
+            // Not interruptible by a stop request, so that a completed change is recorded as
+            // complete.
+            after = retryOnce(this::observe);
         } catch (Failure failure) {
             return new AttemptResult.Failed(failure, failure.kind() == Failure.Kind.FAILED);
         }
         return switch (module.diff(after, call)) {
             case Change.None<S>() -> {
-                own.ifPresent(o -> o.started(started(after)));
-                yield well(after);
+                startedChange.ifPresent(o -> o.started(started(after)));
+                yield succeeded(after);
             }
             case Change.Some<S> some ->
                     notConverged(
-                            "the change did not last; still to do: " + lines(some.acts()),
-                            "check whether another tool (configuration management, a timer)"
-                                    + " changes it back");
+                            "the change did not persist; still to do: " + lines(some.acts()),
+                            "check whether another tool (configuration management, a timer) reverts it");
             case Change.Blocked<S>(String why, String help, var _) -> notConverged(why, help);
         };
     }
@@ -491,7 +500,7 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private StartedChange.Running running() throws Failure, InterruptedException {
-        S now = again(this::seen);
+        S now = retryOnce(this::observe);
         return new StartedChange.Running(
                 module.process(now, call),
                 module.diff(now, call) instanceof Change.Blocked<S>(String why, String help, var _)
@@ -504,8 +513,7 @@ final class ModuleCallRun<A extends Record, S> {
         return new AttemptResult.Failed(
                 Failure.of(
                                 Failure.Kind.FAILED,
-                                ready.title()
-                                        + " was done, but the host is not in the wanted state")
+                                ready.title() + " ran, but the host is not in the desired state")
                         .why(why)
                         .help(help),
                 true);

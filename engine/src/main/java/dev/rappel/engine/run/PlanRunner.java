@@ -29,13 +29,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-/** Carries out a plan. One object for one run. */
+/** Executes a plan. Each instance serves one run. */
 public final class PlanRunner {
     private final RunContext context;
 
     /**
-     * @param calls the ones that the plan was made with, or of the same files
-     * @param journal a new one, which stays open
+     * @param calls the resolver that the plan was built with, or one for the same files
+     * @param journal a new journal; the caller closes it
      */
     public PlanRunner(
             Inventory inventory,
@@ -45,7 +45,7 @@ public final class PlanRunner {
             EventListener listener,
             RunSettings settings) {
         EventLog log = new EventLog(journal, listener);
-        // A question stands below all that was told before it.
+        // Flush pending events first, so that a prompt appears below them.
         Prompter prompt = settings.prompt().after(log::settle);
         HostAliases machines = new HostAliases(hosts);
         this.context =
@@ -68,20 +68,20 @@ public final class PlanRunner {
     }
 
     /**
-     * Runs to the end, whatever that is; it is also the last event. When this thread is
-     * interrupted, the run finishes the act that each host is at, begins nothing more, and ends
-     * with a failure of kind INTERRUPTED.
+     * Runs the plan and returns the final event, whatever the outcome. If this thread is
+     * interrupted, each host finishes its current act, nothing new starts, and the run ends with a
+     * failure of kind INTERRUPTED.
      */
     public Event.RunEnded run(Plan plan, List<Playbook> playbooks) {
         CompletableFuture<Event.RunEnded> end = new CompletableFuture<>();
-        // The work has threads of its own, so that an interrupt never hits the middle of an act.
+        // Run on a separate thread, so that an interrupt never lands in the middle of an act.
         Thread.ofVirtual()
                 .name("run")
                 .start(() -> {
                     try {
-                        end.complete(whole(plan, playbooks));
-                    } catch (Throwable broken) {
-                        end.completeExceptionally(broken);
+                        end.complete(execute(plan, playbooks));
+                    } catch (Throwable e) {
+                        end.completeExceptionally(e);
                     }
                 });
         boolean interrupted = false;
@@ -89,7 +89,7 @@ public final class PlanRunner {
             while (true) {
                 try {
                     return end.get();
-                } catch (InterruptedException wish) {
+                } catch (InterruptedException interrupt) {
                     if (!interrupted) {
                         context.tell(new Event.StopRequested(context.now()));
                     }
@@ -97,10 +97,11 @@ public final class PlanRunner {
                     context.stop().wish();
                 }
             }
-        } catch (ExecutionException broken) {
+        } catch (ExecutionException e) {
             throw new IllegalStateException(
-                    "the run is broken; its journal is " + context.log().journal().file(),
-                    broken.getCause());
+                    "internal error during the run; its journal is "
+                            + context.log().journal().file(),
+                    e.getCause());
         } finally {
             context.log().settle();
             if (interrupted) {
@@ -109,14 +110,14 @@ public final class PlanRunner {
         }
     }
 
-    /** A line for each thing that goes on beside the run now, by its name. */
+    /** Returns a status line for each background task, by task name. */
     public Map<String, String> besides() {
         return context.background().lines();
     }
 
     /**
-     * The changes that are started and neither finished nor rolled back, a line for each, for those
-     * who cannot wait for the run's end.
+     * Returns a line for each change that is started but neither finished nor rolled back, for
+     * callers that exit before the run ends.
      */
     public List<String> halfDone() {
         return masked(context.state().unfinished());
@@ -126,7 +127,7 @@ public final class PlanRunner {
         return lines.stream().map(context.settings().secrets()::mask).toList();
     }
 
-    private Event.RunEnded whole(Plan plan, List<Playbook> playbooks) {
+    private Event.RunEnded execute(Plan plan, List<Playbook> playbooks) {
         TimeSource.Stopwatch watch = context.time().stopwatch();
         List<Play> plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         hosts(plan).forEach(context.changes()::open);
@@ -140,7 +141,7 @@ public final class PlanRunner {
                         ProcessHandle.current().pid()));
         Optional<Failure> failure;
         try {
-            failure = go(plan, playbooks, plays);
+            failure = runAndCleanUp(plan, playbooks, plays);
         } finally {
             context.background().end();
         }
@@ -150,13 +151,13 @@ public final class PlanRunner {
                         context.settings().run(),
                         context.state().hosts(),
                         failure,
-                        failure.map(f -> next(plan, f)).orElse(List.of()),
+                        failure.map(f -> nextCommands(plan, f)).orElse(List.of()),
                         watch.elapsed());
         context.tell(ended);
         return ended;
     }
 
-    private List<NextCommand> next(Plan plan, Failure failure) {
+    private List<NextCommand> nextCommands(Plan plan, Failure failure) {
         NextCommands commands = new NextCommands(plan, context.settings().secrets());
         boolean refused =
                 failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
@@ -178,30 +179,30 @@ public final class PlanRunner {
                 .toList();
     }
 
-    private Optional<Failure> go(Plan plan, List<Playbook> playbooks, List<Play> plays) {
-        List<Play> upTo = new ArrayList<>();
-        Optional<Failure> failure = inOrder(plan, playbooks, plays, upTo);
+    private Optional<Failure> runAndCleanUp(Plan plan, List<Playbook> playbooks, List<Play> plays) {
+        List<Play> startedPlays = new ArrayList<>();
+        Optional<Failure> failure = runPlays(plan, playbooks, plays, startedPlays);
         try {
             new BackupCleanup(context).tidy(hosts(plan));
-        } catch (InterruptedException hurried) {
-            // Left-over backups do less harm than making somebody wait who wants to stop.
+        } catch (InterruptedException stopped) {
+            // The user asked to stop: leave the backups rather than delay the exit.
         }
-        return failure.map(f -> advised(f, upTo));
+        return failure.map(f -> withAdvice(f, startedPlays));
     }
 
     /**
-     * Adds the tasks that another run would leave out, and the author's advice on how to go on, who
-     * knows the play best.
+     * Adds to the help the playbook author's advice on how to continue, and the tasks that a new
+     * run would skip.
      */
-    private Failure advised(Failure failure, List<Play> upTo) {
+    private Failure withAdvice(Failure failure, List<Play> startedPlays) {
         List<String> help = new ArrayList<>();
         help.add(failure.help());
-        Optional<String> author = Optional.empty();
-        if (!upTo.isEmpty() && context.state().isChanged()) {
-            author = upTo.getLast().ifStopped().map(String::strip);
+        Optional<String> authorAdvice = Optional.empty();
+        if (!startedPlays.isEmpty() && context.state().isChanged()) {
+            authorAdvice = startedPlays.getLast().ifStopped().map(String::strip);
         }
-        if (author.isPresent()) {
-            help.add(author.get());
+        if (authorAdvice.isPresent()) {
+            help.add(authorAdvice.get());
         } else if (failure.kind() == Failure.Kind.PUT_BACK) {
             help.set(0, HostFailure.goOn(failure.help()));
         }
@@ -210,8 +211,8 @@ public final class PlanRunner {
                 String.join("\n", help.stream().filter(line -> !line.isEmpty()).toList()));
     }
 
-    private Optional<Failure> inOrder(
-            Plan plan, List<Playbook> playbooks, List<Play> plays, List<Play> upTo) {
+    private Optional<Failure> runPlays(
+            Plan plan, List<Playbook> playbooks, List<Play> plays, List<Play> startedPlays) {
         try {
             check(plan, plays);
             lock(hosts(plan, playbooks));
@@ -219,10 +220,11 @@ public final class PlanRunner {
             for (int i = 0; i < plays.size(); i++) {
                 context.stop().check();
                 rollback.enter(plays.get(i));
-                upTo.add(plays.get(i));
-                List<HostFailure> wrong = new PlayRun(context, upTo, plan.plays().get(i)).run();
-                if (!wrong.isEmpty()) {
-                    return Optional.of(failure(wrong));
+                startedPlays.add(plays.get(i));
+                List<HostFailure> failures =
+                        new PlayRun(context, startedPlays, plan.plays().get(i)).run();
+                if (!failures.isEmpty()) {
+                    return Optional.of(failure(failures));
                 }
             }
             List<HostFailure> ended = new StartedServicesCheck(context).ended(hosts(plan));
@@ -234,12 +236,12 @@ public final class PlanRunner {
         }
     }
 
-    private Failure failure(List<HostFailure> wrong) {
-        return wrong.stream()
+    private Failure failure(List<HostFailure> failures) {
+        return failures.stream()
                 .map(HostFailure::failure)
-                .filter(f -> wrong.size() == 1 && f.kind() == Failure.Kind.INTERRUPTED)
+                .filter(f -> failures.size() == 1 && f.kind() == Failure.Kind.INTERRUPTED)
                 .findFirst()
-                .orElseGet(() -> HostFailure.together(wrong, context.state().isChanged()));
+                .orElseGet(() -> HostFailure.together(failures, context.state().isChanged()));
     }
 
     private Failure interrupted() {
@@ -248,13 +250,12 @@ public final class PlanRunner {
         return Failure.of(Failure.Kind.INTERRUPTED, "stopped on request")
                 .why(
                         partly.isEmpty()
-                                ? "no host is half done"
-                                : "half done: " + String.join(", ", partly))
+                                ? "no host is partially changed"
+                                : "partially changed: " + String.join(", ", partly))
                 .help(
                         done.isEmpty()
                                 ? ""
-                                : "done there, and not rolled back:\n  "
-                                        + String.join("\n  ", done));
+                                : "applied and not rolled back:\n  " + String.join("\n  ", done));
     }
 
     private void check(Plan plan, List<Play> plays) throws Failure {
@@ -264,45 +265,45 @@ public final class PlanRunner {
         }
         if (plan.blocked()) {
             throw Failure.of(Failure.Kind.REFUSED, "the plan is blocked")
-                    .help("solve the problems that the plan marks with x, then plan again");
+                    .help("fix the problems marked with x in the plan, then plan again");
         }
         if (!context.settings().prompt().somebody()) {
-            asksNobody(plan, plays);
+            checkNoPrompts(plan, plays);
         }
     }
 
-    /** Better not begun than stopped half-way at a question. */
-    private static void asksNobody(Plan plan, List<Play> plays) throws Failure {
-        String why = "there is no terminal to ask on";
+    /** Refuses a run that needs a terminal up front, rather than stopping partway at a prompt. */
+    private static void checkNoPrompts(Plan plan, List<Play> plays) throws Failure {
+        String why = "no terminal is available for the prompt";
         if (plays.stream().map(Play::strategy).anyMatch(Strategy::confirm)) {
             throw Failure.of(Failure.Kind.REFUSED, "a play asks for approval between its batches")
                     .why(why)
-                    .help("run it on a terminal, or take `confirm` out of its strategy");
+                    .help("run it in a terminal, or remove `confirm` from the strategy");
         }
         for (PlayPlan play : plan.plays()) {
             for (TaskPlan task : play.tasks()) {
                 if (task.asks()) {
                     throw Failure.of(
                                     Failure.Kind.REFUSED,
-                                    "task `" + task.title() + "` asks a question")
+                                    "task `" + task.title() + "` prompts for input")
                             .why(why)
                             .help(
-                                    "run it on a terminal, or give the task at "
+                                    "run it in a terminal, or give the task at "
                                             + task.where()
-                                            + " a time");
+                                            + " a duration");
                 }
             }
         }
     }
 
-    /** Takes all hosts, before anything is done on any of them. */
+    /** Locks all hosts before any of them is changed. */
     private void lock(List<String> hosts) throws Failure, InterruptedException {
         each(hosts, host -> context.hosts().lock(host, context.settings().holder()));
         hosts.forEach(context.machines()::add);
         each(hosts, this::clear);
     }
 
-    /** A run that was killed may have left a task at work there, which this one would do again. */
+    /** Kills processes left behind by a dead run, which would race with this run's tasks. */
     private void clear(String host) throws Failure, InterruptedException {
         List<String> ended = context.hosts().clear(host);
         if (!ended.isEmpty()) {
@@ -310,32 +311,32 @@ public final class PlanRunner {
         }
     }
 
-    /** Something that must go well on all hosts before anything is done on any. */
+    /** A step that must succeed on all hosts before any of them is changed. */
     private interface Before {
         void on(String host) throws Failure, InterruptedException;
     }
 
-    private void each(List<String> hosts, Before before) throws Failure, InterruptedException {
-        List<HostFailure> wrong = new ArrayList<>();
-        for (HostResult end : context.parallel().each(hosts, host -> end(host, before))) {
+    private void each(List<String> hosts, Before step) throws Failure, InterruptedException {
+        List<HostFailure> failures = new ArrayList<>();
+        for (HostResult end : context.parallel().each(hosts, host -> end(host, step))) {
             if (end instanceof HostResult.Failed(String host, Failure failure)) {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
                     context.tell(new Event.HostLost(context.now(), host, failure));
                 }
-                wrong.add(new HostFailure(host, failure, Optional.empty(), false));
+                failures.add(new HostFailure(host, failure, Optional.empty(), false));
             }
         }
         context.stop().check();
-        if (!wrong.isEmpty()) {
-            throw HostFailure.together(wrong, false);
+        if (!failures.isEmpty()) {
+            throw HostFailure.together(failures, false);
         }
     }
 
-    private HostResult end(String host, Before before) {
+    private HostResult end(String host, Before step) {
         try {
             return context.stop()
                     .breakable(() -> {
-                        before.on(host);
+                        step.on(host);
                         return new HostResult.Well();
                     });
         } catch (Failure failure) {

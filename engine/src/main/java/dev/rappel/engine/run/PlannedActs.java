@@ -19,17 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which of the acts that a turn of a task needs now were approved with the plan.
+ * Decides which of the acts that a task iteration needs now were approved with the plan.
  *
- * <p>An act is approved if the plan has one with the same {@link ActSignature} for this turn on
- * this host. The exceptions:
+ * <p>An act is approved if the plan has one with the same {@link ActSignature} for this iteration
+ * on this host. It is also approved if:
  *
  * <ul>
- *   <li>The plan showed this turn on this host as known later.
- *   <li>A role has moved to this host; see {@link RoleApproval}.
- *   <li>The plan has an act on the same subject, whose content this run itself has influenced.
- *   <li>This run has done something on this host whose effects no plan can predict, such as a
- *       command. Even then, files are overwritten only as {@link #mayOverwrite} allows.
+ *   <li>the plan showed this iteration on this host as known later;
+ *   <li>a role has moved to this host (see {@link RoleApproval});
+ *   <li>the plan has an act on the same subject, and this run has influenced its content; or
+ *   <li>this run has done something unpredictable on this host, such as a command. Even then, files
+ *       are overwritten only as {@link #mayOverwrite} allows.
  * </ul>
  */
 final class PlannedActs {
@@ -54,30 +54,32 @@ final class PlannedActs {
         this.shared = shared;
     }
 
-    static PlannedActs of(PlayPlan play, int number, String host, int turn, boolean delegated) {
+    static PlannedActs of(
+            PlayPlan play, int number, String host, int iteration, boolean delegated) {
         TaskPlan task = play.tasks().get(number);
         List<PlannedOutcome> outcomes = new ArrayList<>();
         if (task.on(host).isPresent()) {
-            outcomes.addAll(turn(task.turns(host), turn));
-            turn(RoleApproval.ofLastHost(play, task), turn).stream()
+            outcomes.addAll(turn(task.turns(host), iteration));
+            turn(RoleApproval.ofLastHost(play, task), iteration).stream()
                     .filter(outcome -> outcome.changes() && !host.equals(play.hosts().getLast()))
                     .forEach(outcomes::add);
         } else {
-            // A run_once task goes to the first host of its batch, which may be another one by now.
-            task.outlooks().forEach(outlook -> outcomes.addAll(turn(outlook.turns(), turn)));
+            // A run_once task runs on the first host of its batch, which may differ from the
+            // plan's.
+            task.outlooks().forEach(outlook -> outcomes.addAll(turn(outlook.turns(), iteration)));
         }
         return new PlannedActs(play, task, host, outcomes, delegated && task.outlooks().size() > 1);
     }
 
-    /** A loop whose list was not known has one outcome for all of its turns. */
-    private static List<PlannedOutcome> turn(List<PlannedOutcome> turns, int turn) {
+    /** A loop whose list was unknown at plan time has one outcome for all iterations. */
+    private static List<PlannedOutcome> turn(List<PlannedOutcome> turns, int iteration) {
         if (turns.size() == 1 && turns.getFirst() instanceof PlannedOutcome.Later) {
             return turns;
         }
-        return turn < turns.size() ? List.of(turns.get(turn)) : List.of();
+        return iteration < turns.size() ? List.of(turns.get(iteration)) : List.of();
     }
 
-    /** Whether tasks of several hosts may be about the same thing of one host. */
+    /** Whether several hosts delegate this task and may therefore change the same resource. */
     boolean isShared() {
         return shared;
     }
@@ -85,12 +87,12 @@ final class PlannedActs {
     /**
      * Returns the acts that were not approved.
      *
-     * @param on the host that they would be done on
-     * @param done what this run has done on that machine
+     * @param on the host that the acts would run on
+     * @param done the changes that this run has made on that machine
      */
     List<Act> unapproved(List<Act> needed, String on, List<StartedChange> done) {
-        // The plan observes each name of a machine separately, so it knows nothing of changes made
-        // under another one.
+        // The plan observes each alias of a machine separately, so it misses changes made under
+        // another alias.
         if (outcomes.stream().anyMatch(PlannedOutcome.Later.class::isInstance)
                 || done.stream().anyMatch(change -> !change.on().equals(on))) {
             return List.of();
@@ -124,7 +126,10 @@ final class PlannedActs {
                 .flatMap(outcome -> outcome.changingActs().stream());
     }
 
-    /** The same steps may turn out to change something, as an unconditional daemon-reload does. */
+    /**
+     * Steps planned as a check may turn out to change something, as an unconditional daemon-reload
+     * does.
+     */
     private boolean isPlannedAsCheck(Act act) {
         return !act.steps().isEmpty()
                 && outcomes.stream()
@@ -143,7 +148,7 @@ final class PlannedActs {
                         .filter(this::isInThisPlay)
                         .flatMap(change -> change.acts().stream())
                         .anyMatch(earlier -> earlier.subject().equals(act.subject()));
-        // Where several hosts delegate to one, what is left to do depends on which came first.
+        // When several hosts delegate to one, the remaining work depends on which ran first.
         if (shared && ownSubject) {
             return plannedOnAnyHost().anyMatch(planned -> planned.subject().equals(act.subject()));
         }
@@ -188,9 +193,10 @@ final class PlannedActs {
     }
 
     /**
-     * Starting, stopping or rebooting explains no edit to a file that the plan has read. A program,
-     * such as a command or a package's script, does; but if the plan showed the file's diff, only a
-     * program of this play, before which {@link HostPrecheck} found the file unchanged.
+     * Whether an unpredictable change explains an edit to a file that the plan has read. A start,
+     * stop or reboot does not; a command or package script does. If the plan showed the file's
+     * diff, only one from this play counts, since {@link HostPrecheck} found the file unchanged
+     * before it.
      */
     private boolean mayOverwrite(Act act, List<StartedChange> unpredictable) {
         List<Act> planned =
@@ -220,13 +226,13 @@ final class PlannedActs {
     }
 
     /**
-     * The failure for acts that were not approved.
+     * Returns the failure for unapproved acts.
      *
-     * @param touched whether this run has changed any host
+     * @param changed whether this run has changed any host
      */
-    Failure refusal(String title, List<Act> unapproved, boolean touched) {
+    Failure refusal(String title, List<Act> unapproved, boolean changed) {
         return Failure.of(
-                        touched ? Failure.Kind.FAILED : Failure.Kind.STALE,
+                        changed ? Failure.Kind.FAILED : Failure.Kind.STALE,
                         title + " would do something that is not in the plan")
                 .why(
                         unapproved.stream()
@@ -242,16 +248,16 @@ final class PlannedActs {
                                 .limit(MAX_DIFF_LINES)
                                 .toList())
                 .help(
-                        touched
+                        changed
                                 ? "check what has changed on the host; `rappel resume` shows what is left to do and asks again"
-                                : "plan again and look at what is different");
+                                : "plan again and review the differences");
     }
 
     private Optional<Act> counterpart(Act act) {
         return planned().filter(planned -> planned.subject().equals(act.subject())).findFirst();
     }
 
-    /** How a file differs from what the plan saw; nothing for secrets. */
+    /** Returns the diff between the file at plan time and now; empty for secrets. */
     private List<String> drift(Act act) {
         if (act.difference().isEmpty()) {
             return List.of();

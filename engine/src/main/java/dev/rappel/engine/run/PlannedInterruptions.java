@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a play's plan says about interruptions, indexed by host. It is built once per play, so that
- * a partition or batch never scans the whole plan.
+ * The planned interruptions of a play, indexed by host. Built once per play, so that a partition or
+ * batch never scans the whole plan.
  */
 final class PlannedInterruptions {
     private final Map<String, Set<String>> peers = new HashMap<>();
@@ -51,7 +51,7 @@ final class PlannedInterruptions {
         }
     }
 
-    /** Whether the play neither interrupts a member nor may do so. */
+    /** Whether the play has no planned or possible interruptions. */
     boolean isEmpty() {
         return peers.isEmpty() && undecided.isEmpty();
     }
@@ -62,7 +62,8 @@ final class PlannedInterruptions {
     }
 
     /**
-     * Whether a host is interrupted along with another of these hosts that may be in its cluster.
+     * Whether the play interrupts this host and another of {@code hosts} that may be in the same
+     * cluster.
      */
     boolean hasPeerIn(List<String> hosts, String host) {
         Set<String> candidates = peers.getOrDefault(host, undecided);

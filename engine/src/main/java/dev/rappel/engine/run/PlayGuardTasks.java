@@ -22,8 +22,8 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /**
- * The guard that a play's author wrote: tasks that only read, run on the host right before each
- * interruption. All must pass, besides the guard of the module that interrupts.
+ * Runs a play's own guard: read-only tasks that run on the host right before each interruption. All
+ * must pass, in addition to the guard of the interrupting module.
  */
 record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event.TaskPlace place) {
     /** The guard of a module. */
@@ -35,9 +35,9 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         if (play.strategy().guard().isEmpty()) {
             return module.verdict();
         }
-        SequencedMap<String, Value> seen = new LinkedHashMap<>();
+        SequencedMap<String, Value> evidence = new LinkedHashMap<>();
         for (Task task : play.strategy().guard()) {
-            Optional<GuardVerdict> denied = denied(task, seen);
+            Optional<GuardVerdict> denied = denied(task, evidence);
             if (denied.isPresent()) {
                 return denied.get();
             }
@@ -45,45 +45,45 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         return switch (module.verdict()) {
             case GuardVerdict.Denied denied -> denied;
             case GuardVerdict.Allowed own -> {
-                seen.putAll(own.seen().fields());
-                yield new GuardVerdict.Allowed(new Value.Fields(seen));
+                evidence.putAll(own.seen().fields());
+                yield new GuardVerdict.Allowed(new Value.Fields(evidence));
             }
         };
     }
 
-    private Optional<GuardVerdict> denied(Task task, SequencedMap<String, Value> seen)
+    private Optional<GuardVerdict> denied(Task task, SequencedMap<String, Value> evidence)
             throws Failure, InterruptedException {
         Host host = context.host(place.host());
-        for (CallResolver.Turn turn :
+        for (CallResolver.Turn iteration :
                 context.calls().turns(play, task, host, context.values().seen(host.name()))) {
-            CallResolution prepared = turn.prepare(context.values().seen(host.name()));
+            CallResolution resolution = iteration.prepare(context.values().seen(host.name()));
             Optional<String> why =
-                    switch (prepared) {
+                    switch (resolution) {
                         case CallResolution.Skipped _ -> Optional.empty();
                         case CallResolution.Later(var names) ->
-                                Optional.of("not known here: " + String.join(", ", names));
+                                Optional.of("undefined on this host: " + String.join(", ", names));
                         case CallResolution.Wrong(var diagnostic) ->
                                 Optional.of(diagnostic.title());
-                        case CallResolution.Ready<?, ?> ready -> look(ready, task, seen);
+                        case CallResolution.Ready<?, ?> ready -> check(ready, task, evidence);
                     };
             if (why.isPresent()) {
                 String title =
-                        prepared instanceof CallResolution.Ready<?, ?> ready
+                        resolution instanceof CallResolution.Ready<?, ?> ready
                                 ? ready.title()
                                 : task.module().name();
                 return Optional.of(
                         new GuardVerdict.Denied(
                                 "the play's guard \"" + title + "\" fails: " + why.get(),
                                 "wait until it succeeds",
-                                new Value.Fields(seen)));
+                                new Value.Fields(evidence)));
             }
         }
         return Optional.empty();
     }
 
-    /** The reason why it does not pass; empty where it does. */
-    private <A extends Record, S> Optional<String> look(
-            CallResolution.Ready<A, S> ready, Task task, SequencedMap<String, Value> seen)
+    /** Returns why the guard task failed; empty if it passed. */
+    private <A extends Record, S> Optional<String> check(
+            CallResolution.Ready<A, S> ready, Task task, SequencedMap<String, Value> evidence)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         ModuleCall<A> call = ready.call();
@@ -96,7 +96,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
                                             context, parts, place, ready.on(), ready.rights()),
                             module.observe(call));
         } catch (Failure failure) {
-            // Another host that is away is a reason not to interrupt this one.
+            // An unreachable delegate denies the interruption instead of failing this host.
             if (failure.kind() == Failure.Kind.UNREACHABLE && ready.on().equals(place.host())) {
                 throw failure;
             }
@@ -113,7 +113,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
             case Change.None<S> _ -> {
                 Value.Fields result = RegisteredResultBuilder.of(module.result(state, call), false);
                 task.register().ifPresent(name -> context.values().put(place.host(), name, result));
-                seen.put(ready.title(), new Value.Text("passes"));
+                evidence.put(ready.title(), new Value.Text("passes"));
                 yield Optional.empty();
             }
         };

@@ -23,7 +23,7 @@ record PlayGuards(
         PlannedInterruptions planned,
         HostPartitions partitions,
         boolean serial) {
-    /** How often a host may drop its connection while a member is awaited. */
+    /** The maximum number of reconnects while waiting for a member. */
     private static final int MAX_RECONNECTS = 3;
 
     MemberFinder finder() {
@@ -35,7 +35,7 @@ record PlayGuards(
         return TaskHostAccess.hosts(context, partitions, place, host, rights);
     }
 
-    /** The place for events that belong to no task. */
+    /** Returns the place for events that belong to no task. */
     Event.TaskPlace placeOf(String host) {
         return new Event.TaskPlace(plan.number(), 0, 0, host, "service guard");
     }
@@ -61,7 +61,7 @@ record PlayGuards(
         return false;
     }
 
-    /** Asks a member's guard about the live state. */
+    /** Checks against the live state whether the cluster can spare the member. */
     GuardVerdict canSpare(
             Event.TaskPlace place, AffectedMember member, ServiceMember.Purpose purpose)
             throws Failure, InterruptedException {
@@ -96,7 +96,7 @@ record PlayGuards(
             Event.TaskPlace place, List<AffectedMember> members, List<DisruptionMutex.Held> locks)
             throws InterruptedException {
         SortedMap<String, String> hostByCluster =
-                new TreeMap<>(); // one order everywhere: no deadlock
+                new TreeMap<>(); // Lock in sorted order to avoid deadlocks.
         members.forEach(member ->
                 hostByCluster.put(
                         member.service() + " " + member.member().clusterId().orElse(""),

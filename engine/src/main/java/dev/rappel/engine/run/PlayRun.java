@@ -17,27 +17,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One play: its parts side by side, the batches of each part one after the other. When one part
- * fails, the others finish the batch they are at.
+ * Runs one play: partitions in parallel, and the batches of each partition in sequence. When one
+ * partition fails, the others finish their current batch.
  */
 final class PlayRun {
     /**
-     * The hosts of earlier batches whose services are looked at before the next one. A service that
-     * falls mostly does so soon after its start; at the end of the play all of them are looked at.
+     * How many recently finished hosts have their services checked before the next batch. Most
+     * crashes happen soon after a start; all hosts are checked at the end of the play.
      */
-    private static final int RECENT = 20;
+    private static final int RECENT_HOSTS = 20;
 
     private final RunContext context;
     private final List<Play> plays;
     private final Play play;
     private final PlayPlan plan;
     private final PlannedInterruptions planned;
-    private final HostPartitions parts;
+    private final HostPartitions partitions;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final AtomicInteger batches = new AtomicInteger();
 
     /**
-     * @param plays those up to this one, this one included
+     * @param plays the plays up to and including this one
      */
     PlayRun(RunContext context, List<Play> plays, PlayPlan plan) {
         this.context = context;
@@ -45,28 +45,29 @@ final class PlayRun {
         this.play = plays.getLast();
         this.plan = plan;
         this.planned = new PlannedInterruptions(play, plan, context.calls().modules());
-        this.parts = HostPartitions.of(play, context.inventory(), context.values());
+        this.partitions = HostPartitions.of(play, context.inventory(), context.values());
     }
 
-    /** The end of a partition. */
+    /** The result of a partition. */
     private record PartEnd(List<HostFailure> wrong, boolean stopped) {}
 
     List<HostFailure> run() throws InterruptedException {
         context.tell(
                 new Event.PlayStarted(
                         context.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
-        List<PartEnd> ends =
-                new Parallel(play.strategy().parallel()).each(parts.names(), this::part);
-        List<HostFailure> wrong = ends.stream().flatMap(e -> e.wrong().stream()).toList();
-        if (wrong.isEmpty() && ends.stream().anyMatch(PartEnd::stopped)) {
+        List<PartEnd> results =
+                new Parallel(play.strategy().parallel())
+                        .each(partitions.names(), this::runPartition);
+        List<HostFailure> wrong = results.stream().flatMap(e -> e.wrong().stream()).toList();
+        if (wrong.isEmpty() && results.stream().anyMatch(PartEnd::stopped)) {
             throw new InterruptedException();
         }
         return wrong.isEmpty() ? ended(play.hosts()) : wrong;
     }
 
-    private PartEnd part(String part) {
+    private PartEnd runPartition(String partition) {
         try {
-            List<HostFailure> wrong = batches(part);
+            List<HostFailure> wrong = batches(partition);
             if (!wrong.isEmpty()) {
                 failed.set(true);
             }
@@ -75,55 +76,58 @@ final class PlayRun {
             failed.set(true);
             Failure shown = context.settings().secrets().mask(undecided);
             return new PartEnd(
-                    List.of(new HostFailure(name(part), shown, Optional.empty(), false)), false);
+                    List.of(new HostFailure(name(partition), shown, Optional.empty(), false)),
+                    false);
         } catch (InterruptedException stopped) {
             return new PartEnd(List.of(), true);
         }
     }
 
-    private String name(String part) {
-        return part.isEmpty() ? plan.title() : part;
+    private String name(String partition) {
+        return partition.isEmpty() ? plan.title() : partition;
     }
 
-    private List<HostFailure> batches(String part) throws Failure, InterruptedException {
-        try (EarlyUpload early = new EarlyUpload(context, play, plan)) {
-            return batches(part, early);
+    private List<HostFailure> batches(String partition) throws Failure, InterruptedException {
+        try (EarlyUpload earlyUpload = new EarlyUpload(context, play, plan)) {
+            return batches(partition, earlyUpload);
         }
     }
 
-    private List<HostFailure> batches(String part, EarlyUpload early)
+    private List<HostFailure> batches(String partition, EarlyUpload earlyUpload)
             throws Failure, InterruptedException {
-        List<String> all = parts.hosts(part);
+        List<String> all = partitions.hosts(partition);
         PlayGuards guards = guards(all);
         LeaderLastOrder leaderLast = new LeaderLastOrder(guards);
-        List<String> left = new ArrayList<>(plan.rolls() ? leaderLast.initial(all) : all);
+        List<String> remaining = new ArrayList<>(plan.rolls() ? leaderLast.initial(all) : all);
         List<String> done = new ArrayList<>();
         Strategy strategy = play.strategy();
-        HostOrderFactsRefresh facts = new HostOrderFactsRefresh(context, plays, parts);
-        for (int number = 0; !left.isEmpty(); number++) {
+        HostOrderFactsRefresh facts = new HostOrderFactsRefresh(context, plays, partitions);
+        for (int number = 0; !remaining.isEmpty(); number++) {
             context.stop().check();
             if (failed.get()) {
                 return List.of();
             }
-            int size = strategy.next(number, all.size(), left.size());
+            int size = strategy.next(number, all.size(), remaining.size());
             List<String> order =
-                    strategy.rolls() ? decide(part, left, facts, leaderLast, size) : left;
+                    strategy.rolls()
+                            ? decide(partition, remaining, facts, leaderLast, size)
+                            : remaining;
             List<String> batch = List.copyOf(order.subList(0, size));
             if (number > 0 && strategy.confirm()) {
                 confirm(batch);
             }
-            early.end(batch);
-            early.begin(after(order, number, batch.size(), all.size()));
-            List<HostFailure> wrong = batch(guards, part, batch);
+            earlyUpload.end(batch);
+            earlyUpload.begin(nextBatch(order, number, batch.size(), all.size()));
+            List<HostFailure> wrong = batch(guards, partition, batch);
             if (!wrong.isEmpty()) {
                 return wrong;
             }
-            left.removeAll(batch);
+            remaining.removeAll(batch);
             done.addAll(batch);
             wrong = soak(batch);
-            if (wrong.isEmpty() && !left.isEmpty()) {
-                int looks = Math.max(batch.size(), RECENT);
-                wrong = ended(done.subList(Math.max(0, done.size() - looks), done.size()));
+            if (wrong.isEmpty() && !remaining.isEmpty()) {
+                int window = Math.max(batch.size(), RECENT_HOSTS);
+                wrong = ended(done.subList(Math.max(0, done.size() - window), done.size()));
             }
             if (!wrong.isEmpty()) {
                 return wrong;
@@ -133,10 +137,10 @@ final class PlayRun {
     }
 
     /**
-     * Waits for trouble to show, also after the last batch: one host may be all there are. Where
-     * nothing was changed none can come of it, and a roll that goes on is soon where it stopped.
+     * Waits for the soak time, also after the last batch, which may be the only one. Unchanged
+     * batches are not soaked, so a repeated run quickly reaches the point where it stopped.
      *
-     * @return the hosts that were lost
+     * @return the hosts that became unreachable
      */
     private List<HostFailure> soak(List<String> batch) throws InterruptedException {
         Duration soak = play.strategy().soak();
@@ -156,57 +160,68 @@ final class PlayRun {
 
     private PlayGuards guards(List<String> partition) {
         return new PlayGuards(
-                context, play, plan, planned, parts, play.strategy().isSerial(partition.size()));
+                context,
+                play,
+                plan,
+                planned,
+                partitions,
+                play.strategy().isSerial(partition.size()));
     }
 
-    /** The batch that comes after one, unless the order changes. */
-    private List<String> after(List<String> order, int number, int size, int all) {
-        int left = order.size() - size;
-        return order.subList(size, size + play.strategy().next(number + 1, all, left));
+    /** Returns the next batch, assuming that the order does not change. */
+    private List<String> nextBatch(List<String> order, int number, int size, int all) {
+        int remaining = order.size() - size;
+        return order.subList(size, size + play.strategy().next(number + 1, all, remaining));
     }
 
     private List<String> decide(
-            String part,
-            List<String> left,
+            String partition,
+            List<String> remaining,
             HostOrderFactsRefresh facts,
             LeaderLastOrder leaderLast,
             int batchSize)
             throws Failure, InterruptedException {
-        facts.refresh(left);
-        StrategyHostSorter.Decided decided = context.order().decide(play, left, context.values());
+        facts.refresh(remaining);
+        StrategyHostSorter.Decided decided =
+                context.order().decide(play, remaining, context.values());
         List<String> order = leaderLast.apply(decided, batchSize);
         context.tell(
                 new Event.OrderDecided(
-                        context.now(), plan.number(), shown(part), order, decided.last()));
+                        context.now(), plan.number(), shown(partition), order, decided.last()));
         return order;
     }
 
-    private static Optional<String> shown(String part) {
-        return part.isEmpty() ? Optional.empty() : Optional.of(part);
+    private static Optional<String> shown(String partition) {
+        return partition.isEmpty() ? Optional.empty() : Optional.of(partition);
     }
 
-    private List<HostFailure> batch(PlayGuards guards, String part, List<String> hosts)
+    private List<HostFailure> batch(PlayGuards guards, String partition, List<String> hosts)
             throws InterruptedException {
         int number = batches.getAndIncrement();
         TimeSource.Stopwatch watch = context.time().stopwatch();
         Instant start = context.now();
-        context.tell(new Event.BatchStarted(start, plan.number(), shown(part), number, hosts));
+        context.tell(new Event.BatchStarted(start, plan.number(), shown(partition), number, hosts));
         List<HostFailure> wrong = List.of();
-        boolean well = false;
+        boolean succeeded = false;
         try {
             wrong = new BatchRun(guards, hosts).run();
-            well = wrong.isEmpty();
+            succeeded = wrong.isEmpty();
         } finally {
-            besides();
+            reportBackgroundTasks();
             context.tell(
                     new Event.BatchEnded(
-                            context.now(), plan.number(), number, hosts, watch.elapsed(), well));
+                            context.now(),
+                            plan.number(),
+                            number,
+                            hosts,
+                            watch.elapsed(),
+                            succeeded));
         }
         return wrong;
     }
 
     /** Reports the state of the background tasks, once for each batch. */
-    private void besides() {
+    private void reportBackgroundTasks() {
         context.background()
                 .lines()
                 .forEach((name, line) ->
@@ -224,20 +239,20 @@ final class PlayRun {
                                 context.settings()
                                         .prompt()
                                         .answer(
-                                                "Go on with "
+                                                "Continue with "
                                                         + String.join(", ", batch)
                                                         + "? [y/N]",
                                                 Optional.empty()));
-        String said = answer.orElse("").strip().toLowerCase(java.util.Locale.ROOT);
-        context.tell(new Event.BatchConfirmed(context.now(), plan.number(), batch, isYes(said)));
-        if (!isYes(said)) {
+        String reply = answer.orElse("").strip().toLowerCase(java.util.Locale.ROOT);
+        context.tell(new Event.BatchConfirmed(context.now(), plan.number(), batch, isYes(reply)));
+        if (!isYes(reply)) {
             throw Failure.of(
                     Failure.Kind.INTERRUPTED,
-                    "stopped before " + String.join(", ", batch) + ", as answered");
+                    "stopped before " + String.join(", ", batch) + " at your request");
         }
     }
 
-    private static boolean isYes(String said) {
-        return said.equals("y") || said.equals("yes");
+    private static boolean isYes(String reply) {
+        return reply.equals("y") || reply.equals("yes");
     }
 }

@@ -4,38 +4,38 @@ import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The person at the terminal. */
+/** Prompts the user at the terminal. */
 public interface Prompter {
-    /** Whether there is somebody. */
+    /** Whether a terminal is available. */
     boolean somebody();
 
     /**
-     * @param deadline how long to wait; empty for as long as it takes
-     * @return what was typed; empty when the time went by without an answer
-     * @throws Failure of kind REFUSED where nobody is there
+     * @param deadline how long to wait; empty to wait indefinitely
+     * @return the user's input; empty on timeout
+     * @throws Failure of kind REFUSED if there is no terminal
      */
     Optional<String> answer(String question, Optional<Duration> deadline)
             throws Failure, InterruptedException;
 
-    /** The same, with something that is done before each question. */
+    /** Returns a prompter that runs {@code before} ahead of each prompt. */
     default Prompter after(Runnable before) {
-        Prompter own = this;
+        Prompter delegate = this;
         return new Prompter() {
             @Override
             public boolean somebody() {
-                return own.somebody();
+                return delegate.somebody();
             }
 
             @Override
             public Optional<String> answer(String question, Optional<Duration> deadline)
                     throws Failure, InterruptedException {
                 before.run();
-                return own.answer(question, deadline);
+                return delegate.answer(question, deadline);
             }
         };
     }
 
-    /** No terminal. */
+    /** The prompter for runs without a terminal; every prompt fails. */
     Prompter NOBODY =
             new Prompter() {
                 @Override
@@ -46,9 +46,9 @@ public interface Prompter {
                 @Override
                 public Optional<String> answer(String question, Optional<Duration> deadline)
                         throws Failure {
-                    throw Failure.of(Failure.Kind.REFUSED, "nobody can be asked: " + question)
+                    throw Failure.of(Failure.Kind.REFUSED, "cannot prompt: " + question)
                             .why("there is no terminal")
-                            .help("run it on a terminal");
+                            .help("run it in a terminal");
                 }
             };
 }

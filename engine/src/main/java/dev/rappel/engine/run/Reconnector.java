@@ -8,43 +8,48 @@ import dev.rappel.engine.value.DurationText;
 import java.time.Duration;
 
 /**
- * Reaches a host once the run has changed something. It may only be booting, or its sshd may be
- * busy, and a run that gave it up would leave that host or its cluster half done; so it is tried
- * again for a while.
+ * Connects to a host, with retries, once the run has changed something. The host may only be
+ * rebooting or its sshd busy, and giving up would leave the host or its cluster partially changed.
  */
 record Reconnector(RunContext context, Event.TaskPlace place, String on) {
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**
-     * The least a try gets, also when the time is over: a host that is back accepts the login
-     * within it.
+     * The minimum timeout of an attempt, even past the deadline; long enough for a healthy host to
+     * accept a login.
      */
-    private static final Duration LOOK = Duration.ofSeconds(3);
+    private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    HostAccess hosts(RunAs rights) throws Failure, InterruptedException {
+    HostAccess hosts(RunAs runAs) throws Failure, InterruptedException {
         try {
-            return there(rights);
-        } catch (Failure away) {
-            if (isForGood(away)) {
-                throw away;
+            return connect(runAs);
+        } catch (Failure error) {
+            if (shouldGiveUp(error)) {
+                throw error;
             }
         }
-        // Rights that are not given are no reason to wait.
+        // Retry as the login user: a denied privilege escalation is not worth waiting for.
         await();
-        return there(rights);
+        return connect(runAs);
     }
 
-    private HostAccess there(RunAs rights) throws Failure, InterruptedException {
-        // One that hangs would hold up a try for longer than there is time.
-        Duration left = left();
+    private HostAccess connect(RunAs runAs) throws Failure, InterruptedException {
+        // Bound the attempt, so that a hung host cannot outlast the deadline.
+        Duration remaining = remainingTime();
         try {
             HostAccess host =
-                    context.hosts().to(on, rights, left.compareTo(LOOK) < 0 ? LOOK : left);
+                    context.hosts()
+                            .to(
+                                    on,
+                                    runAs,
+                                    remaining.compareTo(MIN_CONNECT_TIMEOUT) < 0
+                                            ? MIN_CONNECT_TIMEOUT
+                                            : remaining);
             context.changes().markReachable(on);
             return host;
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.UNREACHABLE) {
-                // It has answered, if only with a refusal.
+                // The host responded, if only with a refusal.
                 context.changes().markReachable(on);
             }
             throw failure;
@@ -52,49 +57,49 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
     }
 
     /**
-     * The time that is left for further tries. The time begins with the loss, or else with the
-     * first try that fails, and not with its end.
+     * Returns the time left for retries, counted from the connection loss or else from the start of
+     * the first failed attempt.
      */
-    private Duration left() {
+    private Duration remainingTime() {
         Duration now = context.time().monotonic();
         return context.changes().awaySince(on, now).plus(context.settings().reconnect()).minus(now);
     }
 
-    /** Whether waiting cannot help, or has lasted long enough. */
-    private boolean isForGood(Failure away) {
-        return away.kind() != Failure.Kind.UNREACHABLE || !left().isPositive();
+    /** Whether the failure is not retryable or the deadline has passed. */
+    private boolean shouldGiveUp(Failure error) {
+        return error.kind() != Failure.Kind.UNREACHABLE || !remainingTime().isPositive();
     }
 
     private void await() throws Failure, InterruptedException {
         while (true) {
             try {
-                HostAccess _ = there(RunAs.LOGIN);
+                HostAccess _ = connect(RunAs.LOGIN);
                 return;
-            } catch (Failure away) {
-                if (isForGood(away)) {
-                    throw away;
+            } catch (Failure error) {
+                if (shouldGiveUp(error)) {
+                    throw error;
                 }
-                says(away);
-                context.time().pause(PAUSE);
+                reportRetry(error);
+                context.time().pause(RETRY_INTERVAL);
             }
         }
     }
 
-    /** The connection was there until now: the time for which the host is tried again begins. */
+    /** Records a connection loss, which starts the reconnect timeout. */
     void markLost(Failure loss) {
         context.changes().markLost(on, context.time().monotonic());
-        says(loss);
+        reportRetry(loss);
     }
 
     /**
-     * @param away how it showed that the host is away; a jump host may be what is
+     * @param error the connection error, which may name a jump host instead of the target
      */
-    private void says(Failure away) {
+    private void reportRetry(Failure error) {
         context.tell(
                 new Event.Progress(
                         context.now(),
                         place,
-                        away.what()
+                        error.what()
                                 + "; retrying for "
                                 + DurationText.print(context.settings().reconnect())));
     }

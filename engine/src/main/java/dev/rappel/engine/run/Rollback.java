@@ -15,53 +15,53 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Takes back what was begun for a host: the steps of the last change first, and once those of all
- * changes are done, what has to follow, the last change first again: what ran before runs again.
- * Only then the host is looked at, to check whether it is as it was: nobody shall wait for a
- * service because of a look, and some looks need the service.
+ * Rolls back a host's changes. The undo steps of all changes run first, newest change first; then
+ * their follow-up steps, in the same order, restart the services that were running. The host is
+ * verified last, so that verification never delays a service, and because some checks need the
+ * service.
  *
- * <p>It ends at the first step that cannot be done, because what comes after may rest on it: a
- * service must not be started on half of its old files.
+ * <p>The rollback stops at the first undo step that fails, because later steps may depend on it: a
+ * service must not start on partially restored files.
  */
 final class Rollback {
-    private static final int LAST_LINES = 12;
+    private static final int MAX_EVIDENCE_LINES = 12;
 
     private final RunContext context;
-    private final HostPartitions parts;
+    private final HostPartitions partitions;
     private final RollbackGuard services = new RollbackGuard();
-    private Optional<Failure> unwritten = Optional.empty();
-    private Optional<Answered> fresh = Optional.empty();
+    private Optional<Failure> journalFailure = Optional.empty();
+    private Optional<Answered> initialApproval = Optional.empty();
 
-    Rollback(RunContext context, HostPartitions parts) {
+    Rollback(RunContext context, HostPartitions partitions) {
         this.context = context;
-        this.parts = parts;
+        this.partitions = partitions;
     }
 
     /**
      * Rolls a host back.
      *
-     * @param partly whether earlier changes stay
-     * @return why it could not be rolled back; empty when it is as it was
+     * @param partly whether earlier changes are kept
+     * @return why the rollback failed; empty if the host was restored
      */
-    Optional<Failure> undo(String host, List<StartedChange> begun, boolean partly) {
+    Optional<Failure> undo(String host, List<StartedChange> changes, boolean partly) {
         TimeSource.Stopwatch watch = context.time().stopwatch();
-        int acts = begun.stream().mapToInt(b -> b.acts().size()).sum();
+        int acts = changes.stream().mapToInt(b -> b.acts().size()).sum();
         keep(new Event.UndoStarted(context.now(), host, acts));
         Optional<Failure> stuck;
         try {
-            stuck = alone(begun).map(f -> context.settings().secrets().mask(f));
+            stuck = undoExclusively(changes).map(f -> context.settings().secrets().mask(f));
         } catch (Failure failure) {
             stuck = Optional.of(context.settings().secrets().mask(failure));
-        } catch (InterruptedException | RuntimeException unforeseen) {
+        } catch (InterruptedException | RuntimeException e) {
             stuck =
                     Optional.of(
                             Failure.of(Failure.Kind.STUCK, "the rollback was interrupted")
-                                    .why(String.valueOf(unforeseen))
-                                    .cause(unforeseen));
+                                    .why(String.valueOf(e))
+                                    .cause(e));
         }
-        unwritten.ifPresent(why -> tell(begun.getLast(), why));
+        journalFailure.ifPresent(why -> tell(changes.getLast(), why));
         List<String> left =
-                begun.stream()
+                changes.stream()
                         .filter(b -> b.hasFailedItself() && b.undo() instanceof Undo.Impossible)
                         .map(b -> b.place().title())
                         .distinct()
@@ -71,73 +71,80 @@ final class Rollback {
         return stuck;
     }
 
-    /** Rolls back alone where a guard was needed to interrupt the host. */
-    private Optional<Failure> alone(List<StartedChange> begun)
+    /** Rolls back, holding the partition's lock if any of the changes needed a guard. */
+    private Optional<Failure> undoExclusively(List<StartedChange> changes)
             throws Failure, InterruptedException {
         Optional<StartedChange> guarded =
-                begun.stream().filter(StartedChange::isGuarded).findFirst();
+                changes.stream().filter(StartedChange::isGuarded).findFirst();
         if (guarded.isEmpty()) {
-            return all(begun);
+            return all(changes);
         }
         String on = guarded.get().on();
-        try (DisruptionMutex.Held part =
+        try (DisruptionMutex.Held lock =
                 context.disruptionLocks()
-                        .take(parts.together(on), on, what -> says(guarded.get(), what))) {
-            part.sparesAnother();
-            boolean well = false;
+                        .take(
+                                partitions.together(on),
+                                on,
+                                what -> reportProgress(guarded.get(), what))) {
+            lock.sparesAnother();
+            boolean succeeded = false;
             try {
-                // Before anything is taken back: else it would be left half-way.
-                fresh = Optional.of(ask(guarded.get(), 1));
-                Optional<Failure> stuck = all(begun);
-                well = stuck.isEmpty();
+                // Check before undoing anything, so that a denial cannot leave a partial rollback.
+                initialApproval = Optional.of(ask(guarded.get(), 1));
+                Optional<Failure> stuck = all(changes);
+                succeeded = stuck.isEmpty();
                 return stuck;
             } finally {
-                if (!well) {
-                    part.markStuck();
+                if (!succeeded) {
+                    lock.markStuck();
                 }
             }
         }
     }
 
     /**
-     * Asks whether a host may be interrupted once more. What serves may be needed, whatever has
-     * failed after it: others may have gone away since it was interrupted.
+     * Checks whether the host may be interrupted again. Despite the failure its service may be
+     * running and needed, as other members may have gone down since the first interruption.
      *
-     * @throws Failure of kind STUCK when it must not
+     * @throws Failure of kind STUCK if the guard denies it
      */
-    private Answered ask(StartedChange guarded, int tries) throws Failure, InterruptedException {
+    private Answered ask(StartedChange guarded, int attempt) throws Failure, InterruptedException {
         TaskHostAccess host = host(guarded);
-        GuardVerdictExpiry answer = GuardVerdictExpiry.from(host, tries, steps(guarded));
+        GuardVerdictExpiry answer = GuardVerdictExpiry.from(host, attempt, steps(guarded));
         if (guarded.guardBack(host) instanceof GuardVerdict.Denied denied) {
             throw RollbackGuard.refusal(guarded, denied);
         }
         return new Answered(guarded, answer);
     }
 
-    /** A guard's yes to taking a change back. */
+    /** A guard's approval to undo a change. */
     private record Answered(StartedChange guarded, GuardVerdictExpiry answer) {}
 
-    private static List<Step> steps(StartedChange one) {
-        return one.undo() instanceof Undo.Steps(var steps, var _, var _) ? steps : List.of();
+    private static List<Step> steps(StartedChange change) {
+        return change.undo() instanceof Undo.Steps(var steps, var _, var _) ? steps : List.of();
     }
 
-    private Optional<Failure> all(List<StartedChange> begun) throws Failure, InterruptedException {
+    private Optional<Failure> all(List<StartedChange> changes)
+            throws Failure, InterruptedException {
         try (services) {
-            services.checkAll(begun);
-            steps(begun);
-            List<Failure> wrong = then(begun);
-            if (wrong.isEmpty()) {
+            services.checkAll(changes);
+            steps(changes);
+            List<Failure> failures = runFollowUps(changes);
+            if (failures.isEmpty()) {
                 services.awaitMembers();
             }
-            wrong.addAll(new RollbackVerification(begun, wrong.isEmpty()).all());
-            return together(wrong);
+            failures.addAll(new RollbackVerification(changes, failures.isEmpty()).all());
+            return together(failures);
         }
     }
 
-    /** A journal that cannot be written, as on a full disk, must not forbid the way back. */
+    /**
+     * Journals an event if possible: an unwritable journal, as on a full disk, must not prevent the
+     * rollback.
+     */
     private void keep(Event event) {
         Optional<Failure> failure = context.log().keepIfPossible(event);
-        unwritten = unwritten.or(() -> failure);
+        journalFailure = journalFailure.or(() -> failure);
     }
 
     private void tell(StartedChange last, Failure why) {
@@ -149,106 +156,110 @@ final class Rollback {
                         0));
     }
 
-    private void says(StartedChange one, String what) {
-        context.tell(new Event.Progress(context.now(), one.place(), what));
+    private void reportProgress(StartedChange change, String what) {
+        context.tell(new Event.Progress(context.now(), change.place(), what));
     }
 
-    private void steps(List<StartedChange> begun) throws Failure, InterruptedException {
-        for (int i = begun.size() - 1; i >= 0; i--) {
-            StartedChange one = begun.get(i);
+    private void steps(List<StartedChange> changes) throws Failure, InterruptedException {
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            StartedChange change = changes.get(i);
             try {
-                if (one.isGuarded()) {
-                    interrupt(one);
+                if (change.isGuarded()) {
+                    undoGuarded(change);
                 } else {
-                    take(one, steps(one), services.covers(one) && !one.isFollowed());
+                    take(change, steps(change), services.covers(change) && !change.isFollowed());
                 }
             } catch (Failure failure) {
                 throw failure.kind() == Failure.Kind.UNREACHABLE
                         ? failure
-                        : failure.help((failure.help() + "\n" + left(begun, i)).strip());
+                        : failure.help((failure.help() + "\n" + manualHelp(changes, i)).strip());
             }
         }
     }
 
     /** Undoes a change that its module's guard had to allow. */
-    private void interrupt(StartedChange one) throws Failure, InterruptedException {
-        Optional<Answered> first = fresh.filter(f -> f.guarded().equals(one));
+    private void undoGuarded(StartedChange change) throws Failure, InterruptedException {
+        Optional<Answered> first = initialApproval.filter(f -> f.guarded().equals(change));
         whileAllowed(
-                one,
-                steps(one),
-                tries ->
-                        tries == 1 && first.isPresent()
+                change,
+                steps(change),
+                attempt ->
+                        attempt == 1 && first.isPresent()
                                 ? first.get().answer()
-                                : ask(one, tries).answer());
+                                : ask(change, attempt).answer());
     }
 
-    /** Takes steps, after asking the service guards if the steps interrupt a member. */
-    private void take(StartedChange one, List<Step> steps, boolean interrupts)
+    /** Runs steps, checking the service guards first if the steps interrupt a member. */
+    private void take(StartedChange change, List<Step> steps, boolean interrupts)
             throws Failure, InterruptedException {
         if (!interrupts) {
             for (Step step : steps) {
-                take(one, step, Optional.empty());
+                take(change, step, Optional.empty());
             }
             return;
         }
         whileAllowed(
-                one,
+                change,
                 steps,
-                tries -> {
-                    GuardVerdictExpiry answer = GuardVerdictExpiry.from(host(one), tries, steps);
-                    services.check(one);
+                attempt -> {
+                    GuardVerdictExpiry answer =
+                            GuardVerdictExpiry.from(host(change), attempt, steps);
+                    services.check(change);
                     return answer;
                 });
     }
 
-    /** Asks a guard; {@code tries} counts from 1. */
+    /** Runs a guard check; attempts are numbered from 1. */
     @FunctionalInterface
     private interface Permission {
-        GuardVerdictExpiry ask(int tries) throws Failure, InterruptedException;
+        GuardVerdictExpiry ask(int attempt) throws Failure, InterruptedException;
     }
 
-    /** Takes steps under a fresh verdict, and asks again if it has expired. */
-    private void whileAllowed(StartedChange one, List<Step> steps, Permission permission)
+    /** Runs steps under a fresh verdict, and repeats the guard check if it has expired. */
+    private void whileAllowed(StartedChange change, List<Step> steps, Permission permission)
             throws Failure, InterruptedException {
-        for (int tries = 1; ; tries++) {
-            GuardVerdictExpiry answer = permission.ask(tries);
+        for (int attempt = 1; ; attempt++) {
+            GuardVerdictExpiry answer = permission.ask(attempt);
             try {
                 for (Step step : steps) {
-                    take(one, step, Optional.of(answer));
+                    take(change, step, Optional.of(answer));
                 }
                 return;
             } catch (Failure failure) {
                 if (!answer.isOld()) {
                     throw failure;
                 }
-                if (tries == GuardVerdictExpiry.TRIES) {
-                    throw answer.tooSlow("rolling back " + one.on());
+                if (attempt == GuardVerdictExpiry.TRIES) {
+                    throw answer.tooSlow("rolling back " + change.on());
                 }
-                says(one, answer.again());
+                reportProgress(change, answer.again());
             }
         }
     }
 
-    /** The work that is left to do by hand once a change could not be rolled back. */
-    private static String left(List<StartedChange> begun, int stuck) {
-        StringBuilder help = new StringBuilder("look at ");
-        help.append(begun.get(stuck).on()).append(" yourself; not rolled back:");
-        begun.subList(0, stuck + 1).reversed().forEach(b -> help.append("\n  ").append(b.line()));
-        if (begun.stream().anyMatch(StartedChange::isFollowed)) {
+    /** Returns help that lists the changes left to roll back manually. */
+    private static String manualHelp(List<StartedChange> changes, int stuck) {
+        StringBuilder help = new StringBuilder("check ");
+        help.append(changes.get(stuck).on()).append(" manually; not rolled back:");
+        changes.subList(0, stuck + 1).reversed().forEach(b -> help.append("\n  ").append(b.line()));
+        if (changes.stream().anyMatch(StartedChange::isFollowed)) {
             help.append(
-                    "\nthe services that ran before were not started again: they may need these"
-                            + " changes");
+                    "\nthe services that were running before were not restarted: they may depend on these changes");
         }
         return help.toString();
     }
 
-    /** One service that does not come up again must not keep the others from it. */
-    private List<Failure> then(List<StartedChange> begun) throws Failure, InterruptedException {
+    /**
+     * Runs the follow-up steps. One service that fails to start does not prevent the others from
+     * starting.
+     */
+    private List<Failure> runFollowUps(List<StartedChange> changes)
+            throws Failure, InterruptedException {
         List<Failure> failed = new ArrayList<>();
-        for (StartedChange one : begun.reversed()) {
-            if (one.undo() instanceof Undo.Steps(var _, var then, var _)) {
+        for (StartedChange change : changes.reversed()) {
+            if (change.undo() instanceof Undo.Steps(var _, var then, var _)) {
                 try {
-                    take(one, then, services.covers(one) && !one.isGuarded());
+                    take(change, then, services.covers(change) && !change.isGuarded());
                 } catch (Failure failure) {
                     if (failure.kind() == Failure.Kind.UNREACHABLE) {
                         throw failure;
@@ -260,33 +271,33 @@ final class Rollback {
         return failed;
     }
 
-    /** The first one leads, with the others behind it. */
-    private static Optional<Failure> together(List<Failure> wrong) {
-        if (wrong.size() < 2) {
-            return wrong.stream().findFirst();
+    /** Merges failures into the first one. */
+    private static Optional<Failure> together(List<Failure> failures) {
+        if (failures.size() < 2) {
+            return failures.stream().findFirst();
         }
-        Failure first = wrong.getFirst();
+        Failure first = failures.getFirst();
         List<String> why = new ArrayList<>();
         why.add(first.why());
-        wrong.stream().skip(1).map(Failure::getMessage).forEach(why::add);
+        failures.stream().skip(1).map(Failure::getMessage).forEach(why::add);
         return Optional.of(
                 first.why(String.join("; ", why.stream().filter(w -> !w.isEmpty()).toList()))
-                        .evidence(wrong.stream().flatMap(f -> f.evidence().stream()).toList()));
+                        .evidence(failures.stream().flatMap(f -> f.evidence().stream()).toList()));
     }
 
-    /** Takes a step; steps bear being taken twice, so a lost connection is worth another try. */
-    private void take(StartedChange one, Step step, Optional<GuardVerdictExpiry> answer)
+    /** Runs a step. Steps are idempotent, so it is retried once after a lost connection. */
+    private void take(StartedChange change, Step step, Optional<GuardVerdictExpiry> answer)
             throws Failure, InterruptedException {
-        keep(new Event.UndoStepStarted(context.now(), one.place(), step));
-        // One that cannot be reached has been tried for long enough.
-        TaskHostAccess host = host(one);
-        try (HostAliases.Hold _ = context.machines().take(one.on())) {
-            take(allowed(host, answer), one, step);
+        keep(new Event.UndoStepStarted(context.now(), change.place(), step));
+        // Outside the try block: connecting has its own retries.
+        TaskHostAccess host = host(change);
+        try (HostAliases.Hold _ = context.machines().take(change.on())) {
+            take(allowed(host, answer), change, step);
         } catch (Failure lost) {
             if (lost.kind() != Failure.Kind.UNREACHABLE) {
                 throw lost;
             }
-            take(allowed(host(one), answer), one, step);
+            take(allowed(host(change), answer), change, step);
         }
     }
 
@@ -294,21 +305,24 @@ final class Rollback {
         return answer.map(host::allowed).orElse(host);
     }
 
-    private TaskHostAccess host(StartedChange one) throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, parts, one.place(), one.on(), one.rights());
+    private TaskHostAccess host(StartedChange change) throws Failure, InterruptedException {
+        return TaskHostAccess.hosts(
+                context, partitions, change.place(), change.on(), change.rights());
     }
 
-    /** Does one step of the way back. */
-    static void take(HostAccess host, StartedChange one, Step step)
+    /** Runs one rollback step. */
+    static void take(HostAccess host, StartedChange change, Step step)
             throws Failure, InterruptedException {
         ScriptResult reply = StepRunner.run(host, step);
         if (!reply.ok()) {
             List<String> lines = Stream.concat(reply.out().lines(), reply.err().lines()).toList();
             throw Failure.of(
                             Failure.Kind.STUCK,
-                            "rolling back \"" + one.place().title() + "\" failed")
-                    .why(one.whyNotBack(reply))
-                    .evidence(lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+                            "rolling back \"" + change.place().title() + "\" failed")
+                    .why(change.whyNotBack(reply))
+                    .evidence(
+                            lines.subList(
+                                    Math.max(0, lines.size() - MAX_EVIDENCE_LINES), lines.size()));
         }
     }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * Asks the service guards before a rollback restarts or stops a cluster member. The clusters stay
- * locked until the rollback of the host has ended.
+ * Checks the service guards before a rollback restarts or stops a cluster member. The clusters stay
+ * locked until the host's rollback has ended.
  */
 final class RollbackGuard implements AutoCloseable {
     private final List<DisruptionMutex.Held> locks = new ArrayList<>();
@@ -83,9 +83,9 @@ final class RollbackGuard implements AutoCloseable {
         }
     }
 
-    /** The failure of a rollback that a guard has denied. */
+    /** Returns the failure for a rollback that a guard has denied. */
     static Failure refusal(StartedChange change, GuardVerdict.Denied denied) {
-        return Failure.of(Failure.Kind.STUCK, change.on() + " stays as it is now")
+        return Failure.of(Failure.Kind.STUCK, change.on() + " was left in its current state")
                 .why("it cannot be rolled back: " + denied.why())
                 .help(denied.help());
     }

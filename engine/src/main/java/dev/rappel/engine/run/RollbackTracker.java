@@ -12,7 +12,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Records the rollback of each play in the journal, so that it outlives a killed run. */
+/** Records in the journal how to roll back each play, so that the advice survives a killed run. */
 final class RollbackTracker {
     private final RunContext context;
     private final List<RollbackAdvisor> advisors =

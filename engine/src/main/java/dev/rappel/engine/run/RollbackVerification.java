@@ -10,74 +10,76 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * Finds what is not as it was after a rollback.
+ * Verifies that a rollback has restored the host's previous state.
  *
- * @param begun what was taken back, oldest first
- * @param serves whether what ran before was started again
+ * @param begun the changes that were rolled back, oldest first
+ * @param serves whether the previously running services were restarted
  */
 record RollbackVerification(List<StartedChange> begun, boolean serves) {
     List<Failure> all() throws InterruptedException {
         List<Failure> found = new ArrayList<>();
         List<StartedChange> earlier = new ArrayList<>();
-        for (StartedChange one : begun) {
-            if (!(one.undo() instanceof Undo.Steps(var steps, var _, var _))) {
+        for (StartedChange change : begun) {
+            if (!(change.undo() instanceof Undo.Steps(var steps, var _, var _))) {
                 continue;
             }
-            // A service that runs again proves its own change, and a change without steps had
-            // nothing to roll back.
-            if (!one.isFollowed() && !steps.isEmpty()) {
-                differs(one, earlier).map(why -> different(one, why)).ifPresent(found::add);
+            // A successful service restart verifies its own change, and a change without steps had
+            // nothing to roll
+            // back.
+            if (!change.isFollowed() && !steps.isEmpty()) {
+                differs(change, earlier).map(why -> different(change, why)).ifPresent(found::add);
             }
-            earlier.add(one);
+            earlier.add(change);
         }
         impossible().ifPresent(found::add);
         return found;
     }
 
-    private static Optional<String> differs(StartedChange one, List<StartedChange> earlier)
+    private static Optional<String> differs(StartedChange change, List<StartedChange> earlier)
             throws InterruptedException {
-        List<Act> there =
+        List<Act> earlierActs =
                 earlier.stream()
-                        .filter(e -> e.on().equals(one.on()))
+                        .filter(e -> e.on().equals(change.on()))
                         .flatMap(e -> e.acts().stream())
                         .toList();
         try {
-            return one.recheck().differs(there);
-        } catch (Failure unseen) {
-            return Optional.of(unseen.getMessage());
+            return change.recheck().differs(earlierActs);
+        } catch (Failure failure) {
+            return Optional.of(failure.getMessage());
         }
     }
 
-    /** The failure for a host that differs; it says first of all whether the host serves. */
-    private Failure different(StartedChange one, String why) {
-        boolean again = serves && begun.stream().anyMatch(StartedChange::isFollowed);
+    /**
+     * Returns the failure for a host that was not restored, including whether its services are
+     * running.
+     */
+    private Failure different(StartedChange change, String why) {
+        boolean restarted = serves && begun.stream().anyMatch(StartedChange::isFollowed);
         return Failure.of(
                         Failure.Kind.STUCK,
                         "\""
-                                + one.place().title()
-                                + "\" was rolled back, but the host is not as it was before")
+                                + change.place().title()
+                                + "\" was rolled back, but the host differs from its previous state")
                 .why(
-                        "every step of the rollback was done"
-                                + (again ? ", and the services run again; " : "; ")
+                        "all rollback steps completed"
+                                + (restarted ? ", and the services are running again; " : "; ")
                                 + why);
     }
 
     private Optional<Failure> impossible() {
-        // A change that failed has its own failure; here are those that were done and stay, each
-        // named once.
-        SequencedSet<String> left = new LinkedHashSet<>();
-        for (StartedChange one : begun) {
-            if (one.undo() instanceof Undo.Impossible(String why) && !one.hasFailedItself()) {
-                left.add("\"" + one.place().title() + "\": " + why);
+        // List each completed irreversible change once; a failed one is already reported.
+        SequencedSet<String> irreversible = new LinkedHashSet<>();
+        for (StartedChange change : begun) {
+            if (change.undo() instanceof Undo.Impossible(String why) && !change.hasFailedItself()) {
+                irreversible.add("\"" + change.place().title() + "\": " + why);
             }
         }
-        return left.isEmpty()
+        return irreversible.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         Failure.of(Failure.Kind.STUCK, "not everything can be rolled back")
-                                .why(String.join("; ", left))
+                                .why(String.join("; ", irreversible))
                                 .help(
-                                        "check by hand what it changed; everything else was"
-                                                + " rolled back"));
+                                        "check these changes manually; everything else was rolled back"));
     }
 }

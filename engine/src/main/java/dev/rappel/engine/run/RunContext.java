@@ -13,7 +13,7 @@ import dev.rappel.engine.plan.StrategyHostSorter;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
 
-/** The context that all parts of one run share. */
+/** The state and services shared across one run. */
 record RunContext(
         RunSettings settings,
         Inventory inventory,
@@ -43,7 +43,7 @@ record RunContext(
         return inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
     }
 
-    /** The state of the hosts now. */
+    /** Returns the current state of the run. */
     RunState state() {
         return log.state();
     }
@@ -52,14 +52,14 @@ record RunContext(
         log.tell(event);
     }
 
-    /** Tells an event that must be on the disk before anything else is done. */
+    /** Emits an event and returns once it is on disk. */
     void keep(Event event) throws Failure {
         log.keep(event);
     }
 
-    /** Says that a change is not rolled back with the others of its host. */
+    /** Reports that a change is kept although its host is rolled back. */
     void stays(StartedChange change, String why) {
-        String text = why + ", and stays: " + change.line();
+        String text = why + " and is kept: " + change.line();
         tell(new Event.Message(now(), change.place(), settings.secrets().mask(text), 0));
     }
 }

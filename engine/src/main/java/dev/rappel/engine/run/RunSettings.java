@@ -4,13 +4,13 @@ import dev.rappel.engine.text.KnownSecrets;
 import java.time.Duration;
 
 /**
- * The settings of a run besides its plan.
+ * The settings of a run, apart from its plan.
  *
  * @param run the run's name, such as {@code 20261121-101502-7K3}
- * @param holder who holds the hosts' locks, for those who come later; one line
- * @param forks how many hosts are worked on at the same time
- * @param secrets what must not be written anywhere
- * @param reconnect how long a host that is lost with something begun on it is tried again
+ * @param holder one line that identifies the holder of the host locks to other runs
+ * @param forks how many hosts are processed in parallel
+ * @param secrets the values to mask in all output
+ * @param reconnect how long to retry a host that becomes unreachable after changes have started
  */
 public record RunSettings(
         String run,
@@ -20,10 +20,10 @@ public record RunSettings(
         Prompter prompt,
         KnownSecrets secrets,
         Duration reconnect) {
-    /** The default for {@code --forks}; more hosts at a time are not faster. */
+    /** The default for {@code --forks}; higher values are not faster. */
     public static final int FORKS = 40;
 
-    /** Enough for most machines to boot. */
+    /** The default reconnect timeout; long enough for most machines to reboot. */
     public static final Duration RECONNECT = Duration.ofMinutes(5);
 
     RunSettings with(Prompter other) {

@@ -14,18 +14,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Shares the answers to questions that tasks ask at the terminal. What a task asks on several hosts
- * of a batch in the same words is asked once, and all of them learn the answer. Safe for many
- * threads.
+ * Deduplicates prompts within a batch: when a task asks the same question on several hosts, the
+ * user is prompted once and all hosts get the answer. Thread-safe.
  */
 final class SharedPrompts {
-    private final Prompter ask;
+    private final Prompter prompter;
 
-    /** The questions that its batch has asked so far, by host. */
+    /** The questions asked so far in each host's batch. */
     private final Map<String, List<SharedQuestion>> batches = new HashMap<>();
 
-    SharedPrompts(Prompter ask) {
-        this.ask = ask;
+    SharedPrompts(Prompter prompter) {
+        this.prompter = prompter;
     }
 
     private static final class SharedQuestion {
@@ -39,11 +38,11 @@ final class SharedPrompts {
             this.question = question;
         }
 
-        /** A host that asks once more, because its task is repeated, wants a new answer. */
-        private boolean isFor(Event.TaskPlace place, String words) {
+        /** A host that asks again, because its task is retried, gets a new prompt. */
+        private boolean isFor(Event.TaskPlace place, String text) {
             return first.task() == place.task()
                     && first.turn() == place.turn()
-                    && question.equals(words)
+                    && question.equals(text)
                     && !hosts.contains(place.host());
         }
     }
@@ -54,15 +53,15 @@ final class SharedPrompts {
         hosts.forEach(host -> batches.put(host, batch));
     }
 
-    /** Asks as {@link Prompter#answer} does, once for a batch. */
+    /** Prompts like {@link Prompter#answer}, but once per batch. */
     Optional<String> answer(Event.TaskPlace place, String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
         SharedQuestion asked = asked(place, question);
         if (asked.first.equals(place)) {
             try {
-                asked.answer.complete(ask.answer(question, deadline));
-            } catch (Failure | InterruptedException | RuntimeException none) {
-                asked.answer.completeExceptionally(none);
+                asked.answer.complete(prompter.answer(question, deadline));
+            } catch (Failure | InterruptedException | RuntimeException error) {
+                asked.answer.completeExceptionally(error);
             }
         }
         try {

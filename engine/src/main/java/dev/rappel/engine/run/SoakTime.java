@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The time after a batch in which trouble has a chance to show. The batch's hosts are asked for a
- * sign of life again and again: one that is lost must not be followed by the next. The first time
- * they are logged in to anew as well: a connection that is open goes on where nobody else gets in.
+ * Watches a batch during the soak time. Its hosts are probed periodically, and losing one stops the
+ * run before the next batch. The first probe also opens a new connection, because an existing one
+ * survives a change that breaks logins.
  */
 final class SoakTime {
-    private static final Duration BREATH = Duration.ofSeconds(10);
-    private static final Duration ANSWER = Duration.ofSeconds(15);
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
-    /** Help for a host that let us in before; a login's own help is for one that never did. */
-    private static final String SHUT =
+    /** Help for a login that used to work; the login error's own help assumes that it never did. */
+    private static final String LOGIN_HELP =
             "this login worked before the change: check the logs of sshd and PAM on the host,"
                     + " from a session that is still open or from its console";
 
@@ -32,12 +32,14 @@ final class SoakTime {
         this.play = play;
     }
 
-    /** The hosts that were lost; empty when all still answer. */
+    /** Returns the hosts that became unreachable; empty if all still respond. */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
         context.tell(new Event.SoakStarted(context.now(), play, time));
-        for (Duration left = time; left.isPositive(); left = left.minus(BREATH)) {
-            boolean first = left.equals(time);
-            Duration next = left.compareTo(BREATH) < 0 ? left : BREATH;
+        for (Duration remaining = time;
+                remaining.isPositive();
+                remaining = remaining.minus(PROBE_INTERVAL)) {
+            boolean first = remaining.equals(time);
+            Duration next = remaining.compareTo(PROBE_INTERVAL) < 0 ? remaining : PROBE_INTERVAL;
             List<HostFailure> lost =
                     context.stop()
                             .breakable(() -> {
@@ -52,52 +54,59 @@ final class SoakTime {
         return List.of();
     }
 
-    private List<HostFailure> lost(List<String> batch, boolean anew) throws InterruptedException {
+    private List<HostFailure> lost(List<String> batch, boolean newLogin)
+            throws InterruptedException {
         List<HostFailure> lost = new ArrayList<>();
-        for (Optional<HostFailure> one : context.parallel().each(batch, host -> lost(host, anew))) {
+        for (Optional<HostFailure> one :
+                context.parallel().each(batch, host -> lost(host, newLogin))) {
             one.ifPresent(lost::add);
         }
         return lost;
     }
 
-    private Optional<HostFailure> lost(String host, boolean anew) throws InterruptedException {
-        Optional<HostFailure> silent =
-                lost(host, "then the connection was lost", Optional.empty(), this::sign);
-        return silent.isPresent() || !anew
-                ? silent
-                : lost(host, "now it refuses logins", Optional.of(SHUT), context.hosts()::logIn);
+    private Optional<HostFailure> lost(String host, boolean newLogin) throws InterruptedException {
+        Optional<HostFailure> error =
+                lost(host, "then the connection was lost", Optional.empty(), this::ping);
+        return error.isPresent() || !newLogin
+                ? error
+                : lost(
+                        host,
+                        "now it refuses logins",
+                        Optional.of(LOGIN_HELP),
+                        context.hosts()::logIn);
     }
 
-    /** One way to ask for a sign of life. */
+    /** A liveness probe. */
     private interface Sign {
         void of(String host) throws Failure, InterruptedException;
     }
 
     private static Optional<HostFailure> lost(
-            String host, String how, Optional<String> help, Sign sign) throws InterruptedException {
+            String host, String symptom, Optional<String> help, Sign probe)
+            throws InterruptedException {
         try {
             try {
-                sign.of(host);
-            } catch (Failure once) {
-                // Its connection may have broken, which says nothing of the host.
-                sign.of(host);
+                probe.of(host);
+            } catch (Failure first) {
+                // Retry once: a broken connection does not mean that the host is down.
+                probe.of(host);
             }
             return Optional.empty();
-        } catch (Failure silent) {
+        } catch (Failure error) {
             Failure failure =
                     Failure.of(
                                     Failure.Kind.UNREACHABLE,
-                                    "%s was changed successfully, but %s".formatted(host, how))
-                            .why(silent.getMessage())
-                            .help(help.orElse(silent.help()))
-                            .evidence(silent.evidence())
-                            .cause(silent);
+                                    "%s was changed successfully, but %s".formatted(host, symptom))
+                            .why(error.getMessage())
+                            .help(help.orElse(error.help()))
+                            .evidence(error.evidence())
+                            .cause(error);
             return Optional.of(new HostFailure(host, failure, Optional.empty(), false));
         }
     }
 
-    private void sign(String host) throws Failure, InterruptedException {
-        ScriptResult _ = context.hosts().to(host, RunAs.LOGIN).run(Script.of(":", ANSWER));
+    private void ping(String host) throws Failure, InterruptedException {
+        ScriptResult _ = context.hosts().to(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
     }
 
     private void tell(HostFailure lost) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A change of which at least one act was begun. */
+/** A change with at least one started act. */
 final class StartedChange {
     private final TaskGuards services;
     private final Event.TaskPlace place;
@@ -33,13 +33,13 @@ final class StartedChange {
     private volatile boolean guarded;
     private volatile boolean memberReturned;
 
-    /** Looks again whether a host rolled back the change. */
+    /** Re-observes the host to verify that the change was rolled back. */
     @FunctionalInterface
     interface Recheck {
         /**
-         * The difference to the state before; empty when there is none.
+         * Returns the difference from the previous state; empty if there is none.
          *
-         * @param earlier what had been done there before the change, and has been taken back too
+         * @param earlier the acts that preceded this change on the host and were also rolled back
          */
         Optional<String> differs(List<Act> earlier) throws Failure, InterruptedException;
     }
@@ -57,7 +57,7 @@ final class StartedChange {
         return place;
     }
 
-    /** The host on which it was begun. */
+    /** Returns the host on which the change runs. */
     String on() {
         return ready.on();
     }
@@ -66,23 +66,23 @@ final class StartedChange {
         return ready.rights();
     }
 
-    /** Whether another host's task wants exactly what this change has made. */
+    /** Whether another host's task has the same arguments and targets the same machine. */
     boolean isWantedBy(CallResolution.Ready<?, ?> other, HostAliases machines) {
         return machines.of(on()).equals(machines.of(other.on()))
                 && ready.call().args().equals(other.call().args());
     }
 
-    /** Whether the host may be interrupted once more, to take this back. */
+    /** Checks whether the host may be interrupted again to undo this change. */
     GuardVerdict guardBack(HostAccess host) throws Failure, InterruptedException {
         return ready.guardBack(host, interrupted().orElseThrow());
     }
 
-    /** The reason why a script of its rollback failed. */
+    /** Explains why one of its rollback scripts failed. */
     String whyNotBack(ScriptResult reply) {
         return ready.whyNotBack(reply);
     }
 
-    /** The act that interrupts; empty where it was not begun. */
+    /** Returns the disruptive act; empty if it has not started. */
     private Optional<Act> interrupted() {
         return acts().stream().filter(Act::disrupts).findFirst();
     }
@@ -99,7 +99,7 @@ final class StartedChange {
         return recheck;
     }
 
-    /** The process that it has started, and how to look for it again; empty where there is none. */
+    /** Returns the process that this change started, if any. */
     Optional<Started> started() {
         return started;
     }
@@ -115,21 +115,21 @@ final class StartedChange {
      */
     record Started(String name, Look look) {}
 
-    /** Looks which process runs now. */
+    /** Queries which process is running now. */
     @FunctionalInterface
     interface Look {
         Running now() throws Failure, InterruptedException;
     }
 
     /**
-     * The process of a task as it is found later.
+     * The current state of a task's process.
      *
-     * @param name empty where none runs
-     * @param why what the task says of the host as it is now; empty where that is as it wants it
+     * @param name the process; empty if none is running
+     * @param why the task's diagnosis of the host; empty if the host is in the desired state
      */
     record Running(Optional<String> name, Optional<Failure> why) {}
 
-    /** Marks it as failed: if nothing else fails, the run stops because of it. */
+    /** Marks this change as the one that failed. */
     void failedItself() {
         failedItself = true;
     }
@@ -138,12 +138,15 @@ final class StartedChange {
         return failedItself;
     }
 
-    /** The host went away in its middle: nobody knows how far it came. */
+    /** Records that the host became unreachable during this change, so its progress is unknown. */
     void lost() {
         lost = true;
     }
 
-    /** A guard looked at other hosts before it allowed this: they must not all be away at once. */
+    /**
+     * Records that a guard allowed this change based on other hosts, which must not be down at the
+     * same time.
+     */
     void guarded() {
         guarded = true;
     }
@@ -152,7 +155,7 @@ final class StartedChange {
         return guarded && interrupted().isPresent();
     }
 
-    /** A member of a guarded service has come back with this change. */
+    /** Records that a member of a guarded service has recovered after this change. */
     void memberReturned() {
         memberReturned = true;
     }
@@ -166,7 +169,10 @@ final class StartedChange {
         return services.play();
     }
 
-    /** The members that its rollback takes down now: it restarts or stops what its acts touched. */
+    /**
+     * Returns the members that its rollback would take down now, by restarting or stopping the
+     * services that its acts touched.
+     */
     List<AffectedMember> membersAffectedByUndo() throws Failure, InterruptedException {
         if (!(undo instanceof Undo.Steps)) {
             return List.of();
@@ -184,22 +190,22 @@ final class StartedChange {
                 ready);
     }
 
-    /** Whether something has to follow once it is taken back, such as starting a service again. */
+    /** Whether its rollback has follow-up steps, such as restarting a service. */
     boolean isFollowed() {
         return undo instanceof Undo.Steps(var _, var then, var _) && !then.isEmpty();
     }
 
-    /** The started acts, in a line. */
+    /** Summarizes the started acts in one line. */
     String line() {
         return RunState.line(place.title(), acts())
-                + (lost ? " (perhaps done in part, perhaps still running)" : "");
+                + (lost ? " (may be partially applied or still running)" : "");
     }
 
     synchronized void add(Act act) {
         acts.add(act);
     }
 
-    /** The host refused the act: it was not begun after all. */
+    /** Removes an act that the host rejected before running it. */
     synchronized void refused(Act act) {
         acts.remove(act);
     }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The changes that a run has started on hosts, with their ways back. Safe for many threads. */
+/** Tracks the changes that a run has started on each host, for rollback. Thread-safe. */
 final class StartedChanges {
     private static final class Page {
         private final List<StartedChange> begun = new ArrayList<>();
@@ -18,129 +18,131 @@ final class StartedChanges {
     }
 
     private final HostAliases machines;
-    private final Map<String, Page> pages = new LinkedHashMap<>();
+    private final Map<String, Page> byHost = new LinkedHashMap<>();
     private final Map<String, List<StartedChange>> byMachine = new HashMap<>();
-    private final Map<String, Duration> away = new HashMap<>();
+    private final Map<String, Duration> unreachableSince = new HashMap<>();
 
     StartedChanges(HostAliases machines) {
         this.machines = machines;
     }
 
-    /** Hosts are told of in the order in which they come here. */
+    /** Registers a host; hosts are reported in registration order. */
     synchronized void open(String host) {
-        pages.computeIfAbsent(host, _ -> new Page());
+        byHost.computeIfAbsent(host, _ -> new Page());
     }
 
-    private Page page(String host) {
-        return pages.computeIfAbsent(host, _ -> new Page());
+    private Page entryOf(String host) {
+        return byHost.computeIfAbsent(host, _ -> new Page());
     }
 
-    /** A change has been begun for this host that must be taken back if it fails. */
+    /** Records a change that must be rolled back if this host fails. */
     synchronized void begin(String host, StartedChange begun) {
-        page(host).begun.add(begun);
+        entryOf(host).begun.add(begun);
         byMachine.computeIfAbsent(machines.of(begun.on()), _ -> new ArrayList<>()).add(begun);
     }
 
-    /** The host refused what was to be the first act of a change: nothing of it was done. */
+    /** Forgets a change whose first act the host rejected, so that nothing was done. */
     synchronized void notBegun(String host, StartedChange refused) {
-        page(host).begun.remove(refused);
+        entryOf(host).begun.remove(refused);
     }
 
     /**
-     * Since when this host is away, or tried, by {@link TimeSource#monotonic}.
+     * Returns when the host became unreachable or the first connection attempt began, by {@link
+     * TimeSource#monotonic}.
      *
-     * @param now for one that was there until now
+     * @param now the time to record if there is none yet
      */
     synchronized Duration awaySince(String on, Duration now) {
-        return away.computeIfAbsent(on, _ -> now);
+        return unreachableSince.computeIfAbsent(on, _ -> now);
     }
 
-    /** This host was there until now. */
+    /** Records that the host has just become unreachable. */
     synchronized void markLost(String on, Duration now) {
-        away.put(on, now);
+        unreachableSince.put(on, now);
     }
 
     synchronized void markReachable(String on) {
-        away.remove(on);
+        unreachableSince.remove(on);
     }
 
     /** The changes that would have to be rolled back on this host now, oldest first. */
     synchronized List<StartedChange> begun(String host) {
-        return List.copyOf(page(host).begun);
+        return List.copyOf(entryOf(host).begun);
     }
 
-    /** The changes on hosts that are not finished, a line for each. */
+    /** Returns a line for each change on a host that has not finished. */
     synchronized List<String> unsettled() {
         List<String> lines = new ArrayList<>();
-        pages.forEach((host, page) -> page.begun.forEach(b -> lines.add(host + "  " + b.line())));
+        byHost.forEach(
+                (host, entry) -> entry.begun.forEach(b -> lines.add(host + "  " + b.line())));
         return lines;
     }
 
     /**
-     * Remembers that a host found its change done where several have a task for one machine:
-     * another one of them may have made it.
+     * Records that a host found its change already applied on a shared machine, where another
+     * host's task may have made it.
      */
     synchronized void found(String host, CallResolution.Ready<?, ?> wanted) {
-        page(host).found.add(wanted);
+        entryOf(host).found.add(wanted);
     }
 
     /**
-     * Keeps everything that was done for this host: none of it is rolled back any more.
+     * Commits this host's changes, which excludes them from rollback.
      *
-     * @return what was done for other hosts, and stays because this one found it done
+     * @return the changes of other hosts that are committed too, because this host relies on them
      */
     synchronized List<StartedChange> settle(String host) {
-        Page page = page(host);
-        settle(page, List.copyOf(page.begun));
+        Page entry = entryOf(host);
+        settle(entry, List.copyOf(entry.begun));
         List<StartedChange> needed = new ArrayList<>();
-        for (Page other : pages.values()) {
-            List<StartedChange> stays =
+        for (Page other : byHost.values()) {
+            List<StartedChange> kept =
                     other.begun.stream()
                             .filter(b ->
-                                    page.found.stream().anyMatch(f -> b.isWantedBy(f, machines)))
+                                    entry.found.stream().anyMatch(f -> b.isWantedBy(f, machines)))
                             .toList();
-            settle(other, stays);
-            needed.addAll(stays);
+            settle(other, kept);
+            needed.addAll(kept);
         }
-        page.found.clear();
+        entry.found.clear();
         return needed;
     }
 
-    private static void settle(Page page, List<StartedChange> begun) {
-        page.settled.addAll(begun);
-        page.begun.removeAll(begun);
+    private static void settle(Page entry, List<StartedChange> begun) {
+        entry.settled.addAll(begun);
+        entry.begun.removeAll(begun);
     }
 
     /** Makes the changes of a play on this host subject to rollback again. */
     synchronized void reopen(String host, int play) {
-        Page page = page(host);
-        List<StartedChange> again =
-                page.settled.stream().filter(b -> b.place().play() == play).toList();
-        page.settled.removeAll(again);
-        page.begun.addAll(again);
+        Page entry = entryOf(host);
+        List<StartedChange> reopened =
+                entry.settled.stream().filter(b -> b.place().play() == play).toList();
+        entry.settled.removeAll(reopened);
+        entry.begun.addAll(reopened);
     }
 
     /**
-     * The changes that stand on the machine of this host, for whichever host and under whichever of
-     * its names, oldest first.
+     * Returns the changes in effect on this host's machine, across all aliases and delegating
+     * hosts, oldest first.
      */
     synchronized List<StartedChange> done(String on) {
         return byMachine.getOrDefault(machines.of(on), List.of()).stream()
                 .filter(b -> {
-                    Page page = page(b.place().host());
-                    return page.begun.contains(b) || page.settled.contains(b);
+                    Page entry = entryOf(b.place().host());
+                    return entry.begun.contains(b) || entry.settled.contains(b);
                 })
                 .toList();
     }
 
-    /** The changes for this host that stay, oldest first. */
+    /** Returns this host's committed changes, oldest first. */
     synchronized List<StartedChange> settled(String host) {
-        return List.copyOf(page(host).settled);
+        return List.copyOf(entryOf(host).settled);
     }
 
-    /** A host takes no further part, and its changes are rolled back or left as they are. */
+    /** Drops the host's uncommitted changes, once they are rolled back or abandoned. */
     synchronized void close(String host) {
-        page(host).begun.clear();
+        entryOf(host).begun.clear();
     }
 
     /** Whether this run has started a change that cannot be rolled back, on any host. */

@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks whether the services that tasks started still run. A service may well end seconds after
- * its start, and a roll that goes on would take the next one down the same way.
+ * Checks that the services started by tasks are still running. A service may crash seconds after
+ * its start, and continuing would take down the next host in the same way.
  */
 record StartedServicesCheck(RunContext context) {
 
     /**
-     * The tasks of a batch are done: what later ones have started anew, or stopped with a program
-     * of their own, is meant to be as it is now.
+     * Updates the expected processes at the end of a batch: a service that a later task restarted,
+     * or stopped with a command, has not crashed.
      */
     void settle(List<String> hosts) throws InterruptedException {
-        // Also where tasks were delegated to.
+        // Include the hosts that tasks were delegated to.
         List<String> workedOn =
                 Stream.concat(
                                 hosts.stream(),
@@ -46,31 +46,31 @@ record StartedServicesCheck(RunContext context) {
     private void settle(String host) throws InterruptedException {
         List<StartedChange> done = context.changes().done(host);
         for (int i = 0; i < done.size(); i++) {
-            StartedChange one = done.get(i);
+            StartedChange change = done.get(i);
             List<StartedChange> later = done.subList(i + 1, done.size());
-            if (one.started().isEmpty()) {
+            if (change.started().isEmpty()) {
                 continue;
             }
-            if (later.stream().anyMatch(l -> isAboutSame(one, l))) {
-                one.started(Optional.empty());
+            if (later.stream().anyMatch(l -> touchesSameResource(change, l))) {
+                change.started(Optional.empty());
             } else if (later.stream().anyMatch(StartedChange::changesAnything)) {
-                boolean program = later.stream().anyMatch(StartedServicesCheck::isProgram);
-                one.started(now(one, one.started().get(), program));
+                boolean ranCommand = later.stream().anyMatch(StartedServicesCheck::isCommand);
+                change.started(now(change, change.started().get(), ranCommand));
             }
         }
     }
 
-    private static boolean isAboutSame(StartedChange one, StartedChange later) {
-        List<String> places = one.acts().stream().map(Act::place).toList();
+    private static boolean touchesSameResource(StartedChange change, StartedChange later) {
+        List<String> places = change.acts().stream().map(Act::place).toList();
         return later.acts().stream().map(Act::place).anyMatch(places::contains);
     }
 
-    private static boolean isProgram(StartedChange later) {
+    private static boolean isCommand(StartedChange later) {
         return later.changesAnything() && later.undo() instanceof Undo.Impossible;
     }
 
     private static Optional<StartedChange.Started> now(
-            StartedChange one, StartedChange.Started before, boolean mayBeStopped)
+            StartedChange change, StartedChange.Started before, boolean mayBeStopped)
             throws InterruptedException {
         try {
             Optional<StartedChange.Started> now =
@@ -78,40 +78,38 @@ record StartedServicesCheck(RunContext context) {
                             .now()
                             .name()
                             .map(name -> new StartedChange.Started(name, before.look()));
-            return mayBeStopped ? now : now.or(one::started);
-        } catch (Failure unseen) {
+            return mayBeStopped ? now : now.or(change::started);
+        } catch (Failure failure) {
             return mayBeStopped ? Optional.empty() : Optional.of(before);
         }
     }
 
-    /**
-     * The hosts on which something has ended that a task had started there, each with the first.
-     */
+    /** Returns the first failure of each host on which a process started by a task has exited. */
     List<HostFailure> ended(List<String> hosts) throws InterruptedException {
-        List<HostFailure> wrong = new ArrayList<>();
-        for (HostResult end : context.parallel().each(hosts, this::look)) {
-            switch (end) {
+        List<HostFailure> failures = new ArrayList<>();
+        for (HostResult result : context.parallel().each(hosts, this::look)) {
+            switch (result) {
                 case HostResult.Well _, HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> throw new InterruptedException();
                 case HostResult.Failed(String host, Failure failure) ->
-                        wrong.add(new HostFailure(host, failure, Optional.empty(), false));
+                        failures.add(new HostFailure(host, failure, Optional.empty(), false));
             }
         }
-        return wrong;
+        return failures;
     }
 
     private HostResult look(String host) {
         try {
-            for (StartedChange one : context.changes().done(host)) {
-                if (!one.on().equals(host)) {
-                    // Looked at under its own name.
+            for (StartedChange change : context.changes().done(host)) {
+                if (!change.on().equals(host)) {
+                    // Checked under that alias.
                     continue;
                 }
-                Optional<Failure> ended = context.stop().breakable(() -> ended(one));
+                Optional<Failure> ended = context.stop().breakable(() -> ended(change));
                 if (ended.isPresent()) {
-                    Failure told = context.settings().secrets().mask(ended.get());
-                    context.tell(new Event.TaskFailed(context.now(), one.place(), told));
-                    return new HostResult.Failed(one.place().host(), told);
+                    Failure masked = context.settings().secrets().mask(ended.get());
+                    context.tell(new Event.TaskFailed(context.now(), change.place(), masked));
+                    return new HostResult.Failed(change.place().host(), masked);
                 }
             }
             return new HostResult.Well();
@@ -120,33 +118,35 @@ record StartedServicesCheck(RunContext context) {
         }
     }
 
-    private static Optional<Failure> ended(StartedChange one) throws InterruptedException {
-        if (one.started().isEmpty()) {
+    private static Optional<Failure> ended(StartedChange change) throws InterruptedException {
+        if (change.started().isEmpty()) {
             return Optional.empty();
         }
-        StartedChange.Started then = one.started().get();
+        StartedChange.Started original = change.started().get();
         try {
-            StartedChange.Running now = then.look().now();
-            if (now.name().equals(Optional.of(then.name()))) {
+            StartedChange.Running now = original.look().now();
+            if (now.name().equals(Optional.of(original.name()))) {
                 return Optional.empty();
             }
-            // Told once; what is done about it may start another one.
-            one.started(Optional.empty());
+            // Report it only once; the rollback may start another process.
+            change.started(Optional.empty());
             Failure ended =
                     Failure.of(
                             Failure.Kind.FAILED,
-                            one.place().title()
+                            change.place().title()
                                     + ": "
-                                    + then.name()
+                                    + original.name()
                                     + " has stopped since it was started");
             String found =
-                    now.name().map(name -> name + " runs now").orElse("nothing runs there now");
+                    now.name()
+                            .map(name -> name + " is running instead")
+                            .orElse("no process is running now");
             return Optional.of(
                     now.why()
                             .map(w -> ended.why(found + "; " + w.why()).help(w.help()))
                             .orElseGet(() -> ended.why(found)));
-        } catch (Failure unseen) {
-            // Whether a host is lost is for others to tell.
+        } catch (Failure failure) {
+            // Unreachable hosts are reported elsewhere.
             return Optional.empty();
         }
     }

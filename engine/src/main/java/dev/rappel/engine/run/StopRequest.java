@@ -4,29 +4,29 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The request to stop a run. Looking and waiting end at once; a change to a host is never broken
- * off in its middle, the run just begins nothing after it.
+ * A request to stop the run. Observations and waits are interrupted immediately; a change in
+ * progress completes, and nothing new starts after it.
  */
 final class StopRequest {
-    private final Set<Thread> patient = new HashSet<>();
-    private boolean wished;
+    private final Set<Thread> interruptible = new HashSet<>();
+    private boolean requested;
 
-    /** Something that may be broken off at any moment. */
+    /** An operation that is safe to interrupt at any point. */
     @FunctionalInterface
     interface Wait<T, F extends Exception> {
         T end() throws F, InterruptedException;
     }
 
     synchronized void wish() {
-        wished = true;
-        patient.forEach(Thread::interrupt);
+        requested = true;
+        interruptible.forEach(Thread::interrupt);
     }
 
     synchronized boolean wished() {
-        return wished;
+        return requested;
     }
 
-    /** Before anything new is begun. */
+    /** Throws if a stop was requested; call this before starting new work. */
     void check() throws InterruptedException {
         if (wished()) {
             throw new InterruptedException("stopped on request");
@@ -34,23 +34,23 @@ final class StopRequest {
     }
 
     /**
-     * Waits; returns or throws what the wait ends with.
+     * Runs an operation that a stop request may interrupt.
      *
-     * @throws InterruptedException once it is wished to stop
+     * @throws InterruptedException if a stop is requested
      */
     <T, F extends Exception> T breakable(Wait<T, F> wait) throws F, InterruptedException {
         synchronized (this) {
             check();
-            patient.add(Thread.currentThread());
+            interruptible.add(Thread.currentThread());
         }
         try {
-            T end = wait.end();
+            T result = wait.end();
             check();
-            return end;
+            return result;
         } finally {
             synchronized (this) {
-                patient.remove(Thread.currentThread());
-                // A late interrupt must not break the writing of the journal or the way back.
+                interruptible.remove(Thread.currentThread());
+                // Clear a late interrupt, which would break journal writes or the rollback.
                 Thread.interrupted();
             }
         }

@@ -10,10 +10,10 @@ import dev.rappel.engine.playbook.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 
-/** The service guards as one turn of a task on one host uses them. */
+/** The service guards for one task iteration on one host. */
 record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
 
-    /** The members that go down with these targets now. */
+    /** Returns the members that interrupting these targets would take down now. */
     List<AffectedMember> affectedBy(
             List<Disruption.Target> targets, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {

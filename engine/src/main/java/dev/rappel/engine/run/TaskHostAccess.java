@@ -15,31 +15,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A host as modules see it during a run. */
+/** The host access that modules get during a run. */
 final class TaskHostAccess extends HostAccessWithPeers {
     private final RunContext context;
     private final Event.TaskPlace place;
-    private final Optional<GuardVerdictExpiry> answer;
+    private final Optional<GuardVerdictExpiry> expiry;
     private final List<AffectedMember> interrupted;
 
     private TaskHostAccess(
             HostAccess host,
-            Together together,
+            Together peers,
             RunContext context,
             Event.TaskPlace place,
-            Optional<GuardVerdictExpiry> answer,
+            Optional<GuardVerdictExpiry> expiry,
             List<AffectedMember> interrupted) {
-        super(host, together);
+        super(host, peers);
         this.interrupted = interrupted;
         this.context = context;
         this.place = place;
-        this.answer = answer;
+        this.expiry = expiry;
     }
 
-    /** Reaches the host; anew where the connection broke. */
+    /** Connects to the host, reconnecting if the connection was lost. */
     static TaskHostAccess hosts(
             RunContext context,
-            HostPartitions parts,
+            HostPartitions partitions,
             Event.TaskPlace place,
             String on,
             RunAs rights)
@@ -50,20 +50,25 @@ final class TaskHostAccess extends HostAccessWithPeers {
                         : context.hosts().to(on, rights),
                 () ->
                         HostAccessWithPeers.partitionHosts(
-                                context.hosts(), parts.together(on), rights),
+                                context.hosts(), partitions.together(on), rights),
                 context,
                 place,
                 Optional.empty(),
                 List.of());
     }
 
-    /** The same host for what a guard has allowed. */
-    TaskHostAccess allowed(GuardVerdictExpiry given) {
+    /** Returns a view that rejects the disruptive script once the guard's verdict has expired. */
+    TaskHostAccess allowed(GuardVerdictExpiry verdictExpiry) {
         return new TaskHostAccess(
-                this, this::partitionHosts, context, place, Optional.of(given), interrupted);
+                this,
+                this::partitionHosts,
+                context,
+                place,
+                Optional.of(verdictExpiry),
+                interrupted);
     }
 
-    /** The same host for an act that interrupts these members. */
+    /** Returns a view for an act that interrupts these members. */
     TaskHostAccess interrupting(List<AffectedMember> members) {
         return new TaskHostAccess(
                 this, this::partitionHosts, context, place, Optional.empty(), members);
@@ -78,7 +83,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public ScriptResult run(Script script) throws Failure, InterruptedException {
-        return answer.isPresent() ? answer.get().run(super::run, script) : super.run(script);
+        return expiry.isPresent() ? expiry.get().run(super::run, script) : super.run(script);
     }
 
     @Override
@@ -100,7 +105,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
     @Override
     public Optional<String> ask(String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
-        String shown = context.settings().secrets().mask(question);
-        return context.prompts().answer(place, shown, deadline);
+        String masked = context.settings().secrets().mask(question);
+        return context.prompts().answer(place, masked, deadline);
     }
 }

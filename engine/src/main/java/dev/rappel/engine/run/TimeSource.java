@@ -3,29 +3,29 @@ package dev.rappel.engine.run;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The clocks of a run, and its waiting; given in, so that tests need not wait. */
+/** The clocks and sleeps of a run; injected so that tests need not wait. */
 public interface TimeSource {
-    /** The time of day, for what is shown and written; it may jump. */
+    /** Returns the wall-clock time, for display and logs; it may jump. */
     Instant now();
 
-    /** A clock that nobody sets, for all that is measured; where it begins means nothing. */
+    /** Returns monotonic time, for measuring durations; its origin is arbitrary. */
     Duration monotonic();
 
     void pause(Duration time) throws InterruptedException;
 
-    /** Begins to measure. */
+    /** Starts a stopwatch. */
     default Stopwatch stopwatch() {
         return new Stopwatch(this, monotonic());
     }
 
-    /** Measures how long something takes. */
+    /** Measures elapsed time. */
     record Stopwatch(TimeSource time, Duration began) {
         public Duration elapsed() {
             return time.monotonic().minus(began);
         }
     }
 
-    /** The machine's. */
+    /** The system clocks. */
     TimeSource SYSTEM =
             new TimeSource() {
                 @Override

@@ -8,43 +8,45 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A host that is half-way through a play when another one of its batch fails: what it served may be
- * stopped, so it is put back as well. What a guard had to allow stays, because it would have to be
- * interrupted a second time; and so does all where nothing was interrupted and something cannot be
- * taken back: that is a state which the play goes through anyway.
+ * Rolls back a host that is partway through a play when another host of its batch fails, since its
+ * service may be stopped. Changes up to the last guarded one are kept, because undoing them would
+ * interrupt the host again. If nothing was interrupted and some change is irreversible, all changes
+ * are kept: the play passes through that state anyway.
  *
  * @param task the number of the task that failed
  */
 record UnfinishedHostRollback(RunContext context, HostPartitions parts, String host, int task) {
 
-    /** The result: whether anything was rolled back, and a failure of that. */
+    /** Whether the host was rolled back, and the failure if its rollback failed. */
     record End(boolean putBack, Optional<HostFailure> wrong) {}
 
     End putBack(HostFailure failed) {
         List<StartedChange> all = context.changes().begun(host);
-        List<StartedChange> free = all.subList(afterGuards(all), all.size());
-        // On the host that failed it is not counted either.
-        List<StartedChange> stays = free.stream().filter(b -> isFinal(b) && isOfTask(b)).toList();
-        List<StartedChange> back = free.stream().filter(b -> !stays.contains(b)).toList();
-        if (back.isEmpty()
-                || (free.stream().anyMatch(UnfinishedHostRollback::isFinal)
-                        && free.stream().noneMatch(UnfinishedHostRollback::interrupted))) {
+        List<StartedChange> unguarded = all.subList(afterGuards(all), all.size());
+        // An irreversible change of the failed task is excluded, as it is on the failed host.
+        List<StartedChange> kept =
+                unguarded.stream().filter(b -> isFinal(b) && isOfTask(b)).toList();
+        List<StartedChange> toUndo = unguarded.stream().filter(b -> !kept.contains(b)).toList();
+        if (toUndo.isEmpty()
+                || (unguarded.stream().anyMatch(UnfinishedHostRollback::isFinal)
+                        && unguarded.stream().noneMatch(UnfinishedHostRollback::interrupted))) {
             return new End(false, Optional.empty());
         }
         Optional<Failure> stuck =
-                new Rollback(context, parts).undo(host, back, free.size() < all.size());
+                new Rollback(context, parts).undo(host, toUndo, unguarded.size() < all.size());
         context.changes().close(host);
         if (stuck.isPresent()) {
             Failure why =
                     Failure.of(
-                            Failure.Kind.FAILED, "was half done when " + failed.host() + " failed");
+                            Failure.Kind.FAILED,
+                            "was partially changed when " + failed.host() + " failed");
             return new End(
                     false,
                     Optional.of(
                             new HostFailure(host, why, Optional.empty(), false)
-                                    .stuck(stuck.get(), back)));
+                                    .stuck(stuck.get(), toUndo)));
         }
-        stays.forEach(b -> context.stays(b, "cannot be rolled back"));
+        kept.forEach(b -> context.stays(b, "cannot be rolled back"));
         return new End(true, Optional.empty());
     }
 
@@ -56,15 +58,15 @@ record UnfinishedHostRollback(RunContext context, HostPartitions parts, String h
         return after;
     }
 
-    private static boolean isFinal(StartedChange begun) {
-        return begun.undo() instanceof Undo.Impossible;
+    private static boolean isFinal(StartedChange change) {
+        return change.undo() instanceof Undo.Impossible;
     }
 
-    private boolean isOfTask(StartedChange begun) {
-        return begun.place().task() == task;
+    private boolean isOfTask(StartedChange change) {
+        return change.place().task() == task;
     }
 
-    private static boolean interrupted(StartedChange begun) {
-        return begun.acts().stream().anyMatch(Act::disrupts);
+    private static boolean interrupted(StartedChange change) {
+        return change.acts().stream().anyMatch(Act::disrupts);
     }
 }

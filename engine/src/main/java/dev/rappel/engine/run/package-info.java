@@ -1,12 +1,12 @@
 /**
- * Doing what was planned, and taking it back where it fails.
+ * Executes a plan and rolls back hosts that fail.
  *
- * <p>{@link dev.rappel.engine.run.PlanRunner} goes through plays, batches and tasks; before each
- * act it observes again, compares with the plan, asks the guard and tells {@link
- * dev.rappel.engine.event.EventLog}; afterwards it observes once more. Every act is in the journal,
- * with its way back, before it is begun.
+ * <p>{@link dev.rappel.engine.run.PlanRunner} iterates over plays, batches and tasks. Before each
+ * act it observes the host again, compares with the plan, checks the guard and writes to the {@link
+ * dev.rappel.engine.event.EventLog}; afterwards it observes once more. Every act is journaled, with
+ * its rollback steps, before it starts.
  *
- * <p>Must not know how a host is reached, how anything is shown, nor what any module does.
+ * <p>Must not depend on the transport, on output rendering or on any specific module.
  */
 @NullMarked
 package dev.rappel.engine.run;

@@ -35,16 +35,16 @@ final class PlanFileTest {
     @Test
     void a_folder_that_is_missing_is_named_with_what_makes_it() {
         Failure failure = written(folder.resolve("missing/plan.json"));
-        assertThat(failure.why()).isEqualTo("there is no folder " + folder.resolve("missing"));
-        assertThat(failure.help()).isEqualTo("make it: mkdir -p " + folder.resolve("missing"));
+        assertThat(failure.why()).isEqualTo("no such directory: " + folder.resolve("missing"));
+        assertThat(failure.help()).isEqualTo("create it: mkdir -p " + folder.resolve("missing"));
     }
 
     @Test
     void a_folder_is_no_file_and_nothing_is_left_beside_it() throws Exception {
         Path full = Files.createDirectory(folder.resolve("plans"));
         Failure failure = written(full);
-        assertThat(failure.why()).isEqualTo("it is a folder");
-        assertThat(failure.help()).isEqualTo("name a file in it: --out " + full + "/plan.json");
+        assertThat(failure.why()).isEqualTo("it is a directory");
+        assertThat(failure.help()).isEqualTo("specify a file: --out " + full + "/plan.json");
         assertThat(folder)
                 .isDirectoryContaining(full::equals)
                 .isDirectoryNotContaining("glob:**.part");

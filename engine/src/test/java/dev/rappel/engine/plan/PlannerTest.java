@@ -364,7 +364,8 @@ final class PlannerTest {
         Plan before = plan(ONE);
         notes.put("h2", Map.of("/a", "one"));
         assertThat(PlanDifference.of(before, plan(ONE), secrets))
-                .containsExactly("h2: \"Note for {{inventory_hostname}}\" would do something else");
+                .containsExactly(
+                        "h2: \"Note for {{inventory_hostname}}\" would make different changes");
     }
 
     @Test

@@ -96,7 +96,7 @@ final class EventQueueTest {
                   tasks:
                     - keep: {key: a, value: one}
                 """);
-        assertThat(trial.questions).containsExactly("told", "Go on with h2? [y/N]", "told");
+        assertThat(trial.questions).containsExactly("told", "Continue with h2? [y/N]", "told");
     }
 
     private static void await(CountDownLatch latch) {

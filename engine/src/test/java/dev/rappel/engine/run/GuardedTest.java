@@ -133,7 +133,7 @@ final class GuardedTest {
                         """);
         Failure failure = end.failure().orElseThrow();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.STUCK);
-        assertThat(failure.getMessage()).contains("h1 stays as it is now", "h3 is down");
+        assertThat(failure.getMessage()).contains("h1 was left in its current state", "h3 is down");
         assertThat(trial.hosts.of("h1")).containsEntry("a", "one");
     }
 
@@ -180,7 +180,7 @@ final class GuardedTest {
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(trial.all(Event.UndoEnded.class))
                 .extracting(e -> e.stuck().orElseThrow().what())
-                .filteredOn(what -> what.endsWith("was left as it is"))
+                .filteredOn(what -> what.endsWith("was not rolled back"))
                 .hasSize(2);
     }
 

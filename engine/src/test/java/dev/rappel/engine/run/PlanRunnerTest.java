@@ -324,7 +324,7 @@ final class PlanRunnerTest {
                 .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN);
         assertThat(end.next().getFirst().line()).isEqualTo("rappel resume " + end.run());
         assertThat(trial.all(Event.StopRequested.class)).hasSize(1);
-        assertThat(end.failure().orElseThrow().why()).isEqualTo("half done: h1");
+        assertThat(end.failure().orElseThrow().why()).isEqualTo("partially changed: h1");
         assertThat(end.failure().orElseThrow().help()).contains("h1  \"keep\": a  → one");
     }
 
@@ -402,10 +402,11 @@ final class PlanRunnerTest {
                               delay: 0
                         """);
         String seen = "kept.text = \"one\", wanted = \"two\"";
-        assertThat(end.failure().orElseThrow().why()).isEqualTo("it was tried 2 times: " + seen);
+        assertThat(end.failure().orElseThrow().why()).isEqualTo("tried 2 times: " + seen);
         assertThat(trial.all(Event.Progress.class))
                 .extracting(Event.Progress::text)
-                .containsExactly("try 1 of 2: not true yet: kept.text == wanted: " + seen);
+                .containsExactly(
+                        "attempt 1 of 2: condition not met yet: kept.text == wanted: " + seen);
     }
 
     @Test

@@ -122,7 +122,7 @@ final class RecordedRunTest {
         assertThat(killedAfter("act_started", 1).failure(ZoneOffset.UTC).orElseThrow().why())
                 .startsWith("it was killed");
         assertThat(with("\"event\":\"stopping\"").failure(ZoneOffset.UTC).orElseThrow().why())
-                .startsWith("it was to stop, and was ended before it had");
+                .startsWith("it was killed while stopping");
     }
 
     @Test

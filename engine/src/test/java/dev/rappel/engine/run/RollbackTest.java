@@ -99,7 +99,7 @@ final class RollbackTest {
         Event.RunEnded end = trial.run(tasks("kept"));
         assertThat(end.failure()).isEmpty();
         assertThat(trial.all(Event.Message.class).getFirst().text())
-                .endsWith("are still there: no way");
+                .endsWith("rollback backups: no way");
     }
 
     @Test
@@ -128,7 +128,7 @@ final class RollbackTest {
     void a_task_that_is_not_as_it_should_be_afterwards_has_failed() throws Exception {
         Event.RunEnded end = trial.run(tasks("idle"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
-        assertThat(end.failure().orElseThrow().why()).contains("the change did not last");
+        assertThat(end.failure().orElseThrow().why()).contains("the change did not persist");
     }
 
     @Test
@@ -141,7 +141,7 @@ final class RollbackTest {
         assertThat(failure.why())
                 .contains("h1 does not answer")
                 .contains("the interrupted command was stopped there")
-                .contains("may be half done");
+                .contains("may be partially applied");
         assertThat(failure.help())
                 .as("there is nothing to look for where all was taken back")
                 .isEqualTo("once that is fixed, run it again: it continues with this host");
@@ -156,7 +156,7 @@ final class RollbackTest {
         Event.RunEnded end = trial.run(tasks("plain", "lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(end.failure().orElseThrow().help())
-                .startsWith("look at what keep may have left on h1; ");
+                .startsWith("check what keep may have left on h1; ");
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PUT_BACK);
         assertThat(trial.hosts.done())
                 .containsExactly("h1 put a=new", "h1 end what runs", "h1 drop a");
@@ -167,7 +167,7 @@ final class RollbackTest {
             throws Exception {
         Event.RunEnded end = trial.run(tasks("lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-        assertThat(end.failure().orElseThrow().why()).contains("may be half done");
+        assertThat(end.failure().orElseThrow().why()).contains("may be partially applied");
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.PARTLY);
     }
 
@@ -188,9 +188,9 @@ final class RollbackTest {
         assertThat(failure.what())
                 .contains("lost the connection to h1 during", "still unreachable");
         assertThat(failure.help())
-                .contains("once h1 answers again")
+                .contains("once h1 is reachable again")
                 .contains("a  → new")
-                .contains("b  → new (perhaps done in part, perhaps still running)");
+                .contains("b  → new (may be partially applied or still running)");
         assertThat(end.next())
                 .extracting(NextCommand::purpose)
                 .contains(NextCommand.Purpose.RESUME);
@@ -252,7 +252,7 @@ final class RollbackTest {
         Event.RunEnded end = trial.run(tasks("plain", "fails"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(end.failure().orElseThrow().help())
-                .contains("once h1 answers again", "a  → new", "b  → new");
+                .contains("once h1 is reachable again", "a  → new", "b  → new");
     }
 
     @Test
@@ -276,7 +276,7 @@ final class RollbackTest {
         trial.hosts.losesForGood();
         Event.RunEnded end = trial.run(tasks("lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-        assertThat(end.failure().orElseThrow().help()).contains("a  → new (perhaps");
+        assertThat(end.failure().orElseThrow().help()).contains("a  → new (may be partially");
         assertThat(trial.standing(end, "h1")).isEqualTo(Event.HostStatus.UNREACHABLE);
     }
 
@@ -296,9 +296,9 @@ final class RollbackTest {
                 .endsWith("h1 drop c", "h1 tidy b", "h1 drop a", "h1 again a");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(end.failure().orElseThrow().why())
-                .contains("\"keep\" was rolled back, but the host is not as it was before")
-                .contains("the services run again")
-                .contains("it is still as the task wants it");
+                .contains("\"keep\" was rolled back, but the host differs from its previous state")
+                .contains("the services are running again")
+                .contains("the task's change is still in place");
     }
 
     @Test
@@ -312,7 +312,7 @@ final class RollbackTest {
                 .contains("b does not stay up")
                 .doesNotContain("a script ended with status");
         assertThat(end.failure().orElseThrow().help())
-                .isEqualTo("look at h1 yourself; tell it otherwise");
+                .isEqualTo("check h1 manually; tell it otherwise");
     }
 
     @Test
@@ -322,7 +322,7 @@ final class RollbackTest {
         assertThat(trial.hosts.done()).noneMatch(d -> d.contains("again"));
         assertThat(end.failure().orElseThrow().help())
                 .contains("not rolled back:", "a  → new", "b  → new", "c  → new")
-                .contains("were not started again");
+                .contains("were not restarted");
     }
 
     private static final String NEVER =

@@ -56,7 +56,8 @@ final class StartedServicesCheckTest {
     @Test
     void one_that_was_restarted_since_is_not_the_same() throws Exception {
         trial.onPause = () -> trial.hosts.of("h1").put("pid", "8");
-        assertThat(trial.run(ROLL).failure().orElseThrow().why()).contains("process 8 runs now");
+        assertThat(trial.run(ROLL).failure().orElseThrow().why())
+                .contains("process 8 is running instead");
     }
 
     @Test

@@ -110,7 +110,7 @@ final class UnfinishedHostRollbackTest {
         assertThat(trial.hosts.of("h3")).containsOnlyKeys("shared", "b");
         assertThat(trial.all(Event.Message.class))
                 .extracting(Event.Message::text)
-                .containsExactly("is needed by others, and stays: \"keep\": shared  → one");
+                .containsExactly("is needed by other hosts and is kept: \"keep\": shared  → one");
     }
 
     @Test
