@@ -20,13 +20,13 @@ final class EventJsonTest {
                 .as("a sample of each event, but for two that are like others")
                 .hasSizeGreaterThan(Event.class.getPermittedSubclasses().length - 2);
         for (Event event : events) {
-            // Failures are compared by what is said of them, so both are written once more.
+            // Failures have no value equality, so compare the serialized forms.
             assertThat(json.write(EventJson.read(json.write(event)))).isEqualTo(json.write(event));
         }
     }
 
     @Test
-    void a_journal_has_all_that_programs_are_told() {
+    void the_journal_includes_every_field_of_the_json_output() {
         EventJson journal = EventJson.forJournal(new KnownSecrets());
         EventJson programs = new EventJson(new KnownSecrets());
         for (Event event : Samples.events()) {
@@ -35,7 +35,7 @@ final class EventJsonTest {
         }
     }
 
-    /** The first one without what the other one lacks. */
+    /** Returns the first node without the fields that the second lacks. */
     private static JsonNode common(JsonNode whole, JsonNode brief) {
         if (whole instanceof ObjectNode object && brief instanceof ObjectNode less) {
             ObjectNode common = object.objectNode();

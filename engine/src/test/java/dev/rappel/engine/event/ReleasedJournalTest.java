@@ -13,7 +13,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Journals that earlier versions wrote are read whole. */
+/** Journals written by earlier versions can be read in full. */
 final class ReleasedJournalTest {
     @TempDir private Path folder;
 
@@ -41,7 +41,7 @@ final class ReleasedJournalTest {
     }
 
     @Test
-    void one_that_was_killed_between_two_members() throws Exception {
+    void a_downgrade_killed_between_two_members() throws Exception {
         RecordedRun run = run("killed");
         assertThat(run.state()).isInstanceOf(RecordedRun.State.BrokenOff.class);
         assertThat(run.plan().changes()).isTrue();
@@ -53,7 +53,7 @@ final class ReleasedJournalTest {
     }
 
     @Test
-    void one_that_failed_and_was_rolled_back() throws Exception {
+    void a_downgrade_that_failed_and_was_rolled_back() throws Exception {
         assertThat(run("rolled-back").hosts())
                 .containsExactly(
                         new HostSummary("etcd1", HostStatus.DONE, 5, 7, 0),
@@ -62,7 +62,7 @@ final class ReleasedJournalTest {
     }
 
     @Test
-    void one_that_could_not_be_rolled_back() throws Exception {
+    void a_downgrade_that_could_not_be_rolled_back() throws Exception {
         RecordedRun run = run("stuck");
         assertThat(run.state())
                 .isInstanceOfSatisfying(

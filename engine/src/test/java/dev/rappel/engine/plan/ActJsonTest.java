@@ -62,7 +62,7 @@ final class ActJsonTest {
     }
 
     @Test
-    void acts_and_ways_back_are_the_same_after_they_were_written_and_read() throws Exception {
+    void acts_and_rollbacks_survive_a_round_trip() throws Exception {
         SequencedMap<String, Value> environment = new LinkedHashMap<>();
         environment.put("A", new Value.Text("b"));
         List<Step> steps =
@@ -109,7 +109,7 @@ final class ActJsonTest {
     }
 
     @Test
-    void a_secret_is_in_no_written_form_by_type_or_by_text() throws Exception {
+    void secrets_are_masked_by_type_and_by_content() throws Exception {
         secrets.add("s3cr3t-word");
         Act act =
                 new Act(

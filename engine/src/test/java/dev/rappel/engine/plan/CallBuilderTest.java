@@ -58,7 +58,7 @@ final class CallBuilderTest {
     }
 
     @Test
-    void where_a_host_lacks_the_variable_of_an_argument_its_default_holds() {
+    void an_argument_uses_its_default_if_its_variable_is_undefined() {
         assertThat(seconds(Map.of("wait_seconds", new Value.Whole(3)))).isEqualTo(3);
         assertThat(seconds(Map.of())).isEqualTo(7);
     }
@@ -72,7 +72,7 @@ final class CallBuilderTest {
         assertThat(arguments(given, 3).seconds()).isEqualTo(3);
     }
 
-    /** Only a host's own names tell which file it gets, such as {@code files/{{item}}}. */
+    /** The path may depend on host variables, as in {@code files/{{item}}}. */
     @Test
     void an_encrypted_file_is_not_sent(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "$ANSIBLE_VAULT;1.1;AES256\n62\n");

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** A module that keeps a note on a host, and refuses notes that say so; nothing is ever done. */
+/** A plan-only module that manages a note on a host; certain notes block the plan. */
 final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State> {
     record Arguments(String path, String text, Optional<String> needs) {}
 

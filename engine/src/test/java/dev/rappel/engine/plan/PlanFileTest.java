@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Places where no plan can be written. */
+/** Paths to which a plan cannot be written. */
 final class PlanFileTest {
     @TempDir private Path folder;
 
@@ -33,14 +33,14 @@ final class PlanFileTest {
     }
 
     @Test
-    void a_folder_that_is_missing_is_named_with_what_makes_it() {
+    void a_missing_directory_is_reported_with_the_mkdir_command() {
         Failure failure = written(folder.resolve("missing/plan.json"));
         assertThat(failure.why()).isEqualTo("no such directory: " + folder.resolve("missing"));
         assertThat(failure.help()).isEqualTo("create it: mkdir -p " + folder.resolve("missing"));
     }
 
     @Test
-    void a_folder_is_no_file_and_nothing_is_left_beside_it() throws Exception {
+    void a_directory_is_rejected_and_no_temporary_file_remains() throws Exception {
         Path full = Files.createDirectory(folder.resolve("plans"));
         Failure failure = written(full);
         assertThat(failure.why()).isEqualTo("it is a directory");

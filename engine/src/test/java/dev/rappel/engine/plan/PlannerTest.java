@@ -102,7 +102,7 @@ final class PlannerTest {
             """;
 
     @Test
-    void each_host_is_planned_by_what_it_has() throws Exception {
+    void each_host_is_planned_from_its_own_state() throws Exception {
         notes.put("h2", Map.of("/a", "one"));
         Plan plan = plan(ONE);
         assertThat(outlooks(plan, 0).get(0)).isInstanceOf(PlannedOutcome.Acts.class);
@@ -112,7 +112,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_runs_once_is_planned_for_each_part_of_the_play() throws Exception {
+    void run_once_is_planned_per_partition() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -128,7 +128,7 @@ final class PlannerTest {
     }
 
     @Test
-    void hosts_that_are_as_they_should_be_make_a_plan_without_changes() throws Exception {
+    void hosts_in_the_desired_state_give_a_plan_without_changes() throws Exception {
         List.of("h1", "h2", "h3").forEach(h -> notes.put(h, Map.of("/a", "one")));
         assertThat(plan(ONE).changes()).isFalse();
     }
@@ -153,7 +153,7 @@ final class PlannerTest {
     }
 
     @Test
-    void a_plan_knows_which_task_asks_for_the_change_of_which() throws Exception {
+    void a_plan_records_which_tasks_depend_on_which_changes() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -182,7 +182,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_may_pass_once_something_was_changed_does_not_block_the_plan() throws Exception {
+    void a_blocker_that_an_earlier_change_may_lift_is_deferred() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -198,7 +198,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_only_a_program_could_mend_blocks_the_plan_until_one_runs() throws Exception {
+    void a_blocker_lifted_by_commands_blocks_unless_one_precedes_it() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -214,7 +214,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_only_other_results_could_mend_blocks_the_plan_where_it_uses_none() throws Exception {
+    void a_blocker_lifted_by_results_blocks_unless_the_task_uses_any() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -233,7 +233,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_no_change_can_mend_blocks_the_plan_whatever_comes_before() throws Exception {
+    void a_permanent_blocker_always_blocks() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -266,7 +266,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_cannot_be_seen_blocks_when_nothing_was_changed_before() throws Exception {
+    void a_failed_observation_blocks_unless_a_change_precedes_it() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -279,7 +279,7 @@ final class PlannerTest {
     }
 
     @Test
-    void who_is_to_do_it_must_be_there_even_where_nothing_is_looked_at() throws Exception {
+    void the_become_user_is_checked_even_without_an_observation() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -317,7 +317,7 @@ final class PlannerTest {
     }
 
     @Test
-    void a_loop_has_a_turn_for_each_element_and_run_once_one_host() throws Exception {
+    void a_loop_has_an_iteration_per_item_and_run_once_has_one_host() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -334,7 +334,7 @@ final class PlannerTest {
     }
 
     @Test
-    void what_cannot_be_undone_is_said() throws Exception {
+    void irreversible_changes_are_marked() throws Exception {
         Plan plan =
                 plan(
                         """
@@ -405,7 +405,7 @@ final class PlannerTest {
     }
 
     @Test
-    void of_a_text_with_a_secret_only_the_secret_is_masked() throws Exception {
+    void only_the_secret_part_of_a_string_is_masked() throws Exception {
         Plan plan =
                 plan(
                         """

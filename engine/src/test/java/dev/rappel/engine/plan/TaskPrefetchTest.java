@@ -33,9 +33,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Questions that reach a host together, and those that go one by one. */
+/** Which observations are batched into one round trip, and which are sent separately. */
 final class TaskPrefetchTest {
-    /** The questions to h1: a list for each round trip. */
+    /** The scripts sent to h1, one list per round trip. */
     private final List<List<String>> asked = Collections.synchronizedList(new ArrayList<>());
 
     private Optional<String> hangs = Optional.empty();
@@ -52,7 +52,7 @@ final class TaskPrefetchTest {
     }
 
     @Test
-    void the_looks_of_all_tasks_go_out_together() throws Exception {
+    void the_observations_of_all_tasks_share_one_round_trip() throws Exception {
         List<PlannedOutcome> outlooks =
                 plan(
                         """
@@ -65,7 +65,7 @@ final class TaskPrefetchTest {
     }
 
     @Test
-    void what_an_earlier_task_brings_to_light_is_asked_once_it_is_known() throws Exception {
+    void an_observation_that_depends_on_an_earlier_task_is_sent_later() throws Exception {
         List<PlannedOutcome> outlooks =
                 plan(
                         """
@@ -81,7 +81,7 @@ final class TaskPrefetchTest {
     }
 
     @Test
-    void a_look_that_fails_is_the_failure_of_its_own_task() throws Exception {
+    void a_failed_observation_affects_only_its_own_task() throws Exception {
         hangs = Optional.of("two");
         List<PlannedOutcome> outlooks =
                 plan(
@@ -161,7 +161,7 @@ final class TaskPrefetchTest {
         }
     }
 
-    /** Asks a host to say a word, and is content with the answer. */
+    /** Echoes a word on the host and never reports a change. */
     private static final class Echo implements Module<Echo.Arguments, String> {
         record Arguments(@dev.rappel.engine.module.FreeForm String word) {}
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The duties of a run to its listener, and their limits. */
+/** How a run delivers events to a slow or failing listener. */
 @Timeout(30)
 final class EventQueueTest {
     private static final String TWO =
@@ -33,7 +33,7 @@ final class EventQueueTest {
     }
 
     @Test
-    void a_view_that_fails_does_not_end_the_run() throws Exception {
+    void a_failing_listener_does_not_abort_the_run() throws Exception {
         trial.listener =
                 event -> {
                     trial.events.add(event);
@@ -46,7 +46,7 @@ final class EventQueueTest {
     }
 
     @Test
-    void a_view_that_is_frozen_holds_no_host_up_and_shows_all_once_it_goes_on() throws Exception {
+    void a_frozen_listener_blocks_no_host_and_loses_no_event() throws Exception {
         CountDownLatch all = new CountDownLatch(6);
         trial.hosts.onPut = (_, _) -> all.countDown();
         trial.listener =
@@ -60,7 +60,7 @@ final class EventQueueTest {
     }
 
     @Test
-    void a_view_that_stays_frozen_is_not_waited_for_for_ever() throws Exception {
+    void waiting_for_a_frozen_listener_times_out() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         trial.listener =
                 new EventListener() {
@@ -79,7 +79,7 @@ final class EventQueueTest {
     }
 
     @Test
-    void a_question_comes_after_what_was_told_before_it() throws Exception {
+    void a_prompt_follows_earlier_events() throws Exception {
         trial.answer = Optional.of("yes");
         trial.listener =
                 event -> {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** A host refuses answers that are too old, tried in the shell of this machine. */
+/** Runs the verdict expiry check in the local shell. */
 final class GuardVerdictExpiryTest {
     private record Ended(int status, String out, String err) {}
 
@@ -27,12 +27,12 @@ final class GuardVerdictExpiryTest {
     }
 
     @Test
-    void what_comes_in_time_is_done_and_sees_nothing_of_the_check() throws Exception {
+    void a_timely_script_runs_without_seeing_the_check() throws Exception {
         assertThat(sh(ACTS, uptime())).isEqualTo(new Ended(0, "one", ""));
     }
 
     @Test
-    void what_comes_late_or_after_a_reboot_is_not_done() throws Exception {
+    void a_script_is_rejected_when_late_or_after_a_reboot() throws Exception {
         Ended refused = new Ended(GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.OLD);
         assertThat(sh(ACTS, uptime() - 100)).isEqualTo(refused);
         assertThat(sh(ACTS, uptime() + 100)).isEqualTo(refused);

@@ -13,7 +13,7 @@ import java.util.concurrent.CyclicBarrier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts that are interrupted side by side, and must not all be away at once. */
+/** Concurrent interruptions of hosts that must not be down together. */
 final class GuardedTest {
     private final Trial trial;
 
@@ -31,7 +31,7 @@ final class GuardedTest {
     }
 
     @Test
-    void what_a_guard_allowed_has_ended_before_it_is_asked_for_the_next_host() throws Exception {
+    void a_guarded_act_ends_before_the_next_host_is_checked() throws Exception {
         assertThat(trial.run(all("away")).failure()).isEmpty();
         List<String> done = trial.hosts.done();
         assertThat(done).hasSize(9);
@@ -44,7 +44,7 @@ final class GuardedTest {
     }
 
     @Test
-    void a_yes_that_has_grown_old_on_the_way_is_asked_for_again() throws Exception {
+    void an_expired_verdict_is_checked_again() throws Exception {
         trial.hosts.asleep.addAll(List.of(4, 0));
         assertThat(trial.run(all("away").replace("hosts: all", "hosts: h1")).failure()).isEmpty();
         assertThat(trial.all(Event.GuardAsked.class)).hasSize(2);
@@ -52,7 +52,7 @@ final class GuardedTest {
     }
 
     @Test
-    void nothing_is_interrupted_where_another_member_went_away_meanwhile() throws Exception {
+    void nothing_is_interrupted_if_another_member_went_down_meanwhile() throws Exception {
         trial.hosts.asleep.add(60);
         trial.hosts.whileAsleep = () -> trial.hosts.of("h2").put("down", "yes");
         Event.RunEnded end = trial.run(all("away").replace("all", "h1:h2"));
@@ -63,7 +63,7 @@ final class GuardedTest {
     }
 
     @Test
-    void what_is_taken_back_waits_for_a_fresh_yes_too() throws Exception {
+    void a_rollback_also_needs_a_fresh_verdict() throws Exception {
         trial.hosts.asleep.addAll(List.of(0, 60, 0));
         Event.RunEnded end =
                 trial.run(
@@ -82,7 +82,7 @@ final class GuardedTest {
             """;
 
     @Test
-    void what_a_guard_can_be_satisfied_with_is_done_first_and_journalled() throws Exception {
+    void a_remedy_runs_first_and_is_journaled() throws Exception {
         trial.hosts.of("h1").put("guest", "yes");
         assertThat(trial.run(OUSTS).failure()).isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h1 drop guest", "h1 put a=one");
@@ -98,7 +98,7 @@ final class GuardedTest {
     }
 
     @Test
-    void where_it_does_not_help_three_times_the_guard_has_the_last_word() throws Exception {
+    void the_denial_stands_after_three_remedies() throws Exception {
         trial.hosts.of("h1").put("guest", "yes");
         trial.hosts.onDrop = () -> trial.hosts.of("h1").put("guest", "again");
         Failure failure = trial.run(OUSTS).failure().orElseThrow();
@@ -109,13 +109,13 @@ final class GuardedTest {
     }
 
     @Test
-    void what_no_other_host_matters_for_is_interrupted_side_by_side() throws Exception {
+    void non_exclusive_interruptions_run_in_parallel() throws Exception {
         trial.hosts.meeting = new CyclicBarrier(3);
         assertThat(trial.run(all("meets")).failure()).isEmpty();
     }
 
     @Test
-    void what_a_guard_allowed_is_not_taken_back_once_another_host_is_away() throws Exception {
+    void a_guarded_change_is_not_rolled_back_while_another_host_is_down() throws Exception {
         trial.hosts.onPut =
                 (_, key) -> {
                     if (key.equals("b")) {
@@ -147,7 +147,7 @@ final class GuardedTest {
     }
 
     @Test
-    void a_host_says_for_which_other_one_it_waits() throws Exception {
+    void a_waiting_host_reports_the_lock_holder() throws Exception {
         DisruptionMutex locks = new DisruptionMutex();
         CountDownLatch said = new CountDownLatch(1);
         DisruptionMutex.Held first = locks.take(List.of("h1", "h2"), "h1", _ -> {});
@@ -173,8 +173,7 @@ final class GuardedTest {
     }
 
     @Test
-    void when_one_cannot_be_put_back_the_others_of_its_part_are_not_interrupted_for_theirs()
-            throws Exception {
+    void a_failed_rollback_prevents_other_rollbacks_in_the_partition() throws Exception {
         Event.RunEnded end =
                 trial.run(all("away") + "    - keep: {key: b, value: one, mode: fails_stuck}\n");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
@@ -185,7 +184,7 @@ final class GuardedTest {
     }
 
     @Test
-    void a_play_has_a_guard_of_its_own_that_is_asked_before_each_interruption() throws Exception {
+    void the_play_guard_runs_before_each_interruption() throws Exception {
         trial.hosts.of("h1").put("quorum", "whole");
         trial.hosts.of("h2").put("quorum", "lost");
         Event.RunEnded end =
@@ -208,8 +207,7 @@ final class GuardedTest {
     }
 
     @Test
-    void another_host_that_is_away_is_a_no_and_not_the_loss_of_the_one_that_asks()
-            throws Exception {
+    void an_unreachable_delegate_fails_the_guard_and_not_the_host() throws Exception {
         trial.hosts.onPut = (_, _) -> trial.hosts.isGone("h3");
         Event.RunEnded end =
                 trial.run(

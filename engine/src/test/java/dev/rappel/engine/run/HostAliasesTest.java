@@ -22,7 +22,7 @@ final class HostAliasesTest {
     }
 
     @Test
-    void names_of_one_machine_are_worked_on_one_after_the_other() throws Exception {
+    void aliases_of_a_machine_run_sequentially() throws Exception {
         CyclicBarrier both = new CyclicBarrier(2);
         AtomicBoolean met = new AtomicBoolean();
         trial.hosts.onMeet =
@@ -33,7 +33,7 @@ final class HostAliasesTest {
                     } catch (InterruptedException
                             | TimeoutException
                             | BrokenBarrierException alone) {
-                        // As it should be.
+                        // Expected.
                     }
                 };
         Event.RunEnded end = trial.run(tasks("meets"));
@@ -43,7 +43,7 @@ final class HostAliasesTest {
     }
 
     @Test
-    void what_one_name_has_done_stays_where_the_other_one_needs_it() throws Exception {
+    void a_change_is_kept_if_another_alias_needs_it() throws Exception {
         trial.run(
                 tasks("plain")
                         + """
@@ -54,7 +54,7 @@ final class HostAliasesTest {
     }
 
     @Test
-    void a_name_finds_what_another_one_has_done_there_since_the_plan() throws Exception {
+    void an_alias_sees_changes_made_under_another_since_the_plan() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """

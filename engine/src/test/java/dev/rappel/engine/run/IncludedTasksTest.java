@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tasks of another file, as Ansible has them. */
+/** Included and imported task files behave as in Ansible. */
 final class IncludedTasksTest {
     private final Trial trial;
     private final Path tasks;
@@ -49,7 +49,7 @@ final class IncludedTasksTest {
     }
 
     @Test
-    void whether_a_file_is_for_a_host_is_asked_once() throws Exception {
+    void an_include_condition_is_evaluated_once() throws Exception {
         run("h1", "include_tasks");
         assertThat(trial.hosts.done())
                 .containsExactly(
@@ -59,26 +59,26 @@ final class IncludedTasksTest {
     }
 
     @Test
-    void a_file_that_is_not_for_a_host_leaves_what_was_registered_there() throws Exception {
+    void a_skipped_include_keeps_registered_values() throws Exception {
         run("h2", "include_tasks");
         assertThat(trial.hosts.done()).containsExactly("h2 put seen=two");
     }
 
     @Test
-    void what_runs_once_runs_on_a_host_that_its_file_is_for() throws Exception {
+    void run_once_picks_a_host_that_the_include_does_not_skip() throws Exception {
         Files.writeString(tasks, "- {keep: {key: once, value: done}, run_once: true}\n");
         run("h2, h1", "include_tasks");
         assertThat(trial.hosts.done()).contains("h1 put once=done");
     }
 
     @Test
-    void imported_tasks_are_asked_one_by_one() throws Exception {
+    void an_import_condition_is_evaluated_per_task() throws Exception {
         run("h1", "import_tasks");
         assertThat(trial.hosts.done()).containsExactly("h1 put version=two", "h1 put seen=two");
     }
 
     @Test
-    void what_an_include_is_given_is_stronger_than_what_tasks_tell() throws Exception {
+    void include_variables_override_task_results() throws Exception {
         assertThat(
                         trial.run(
                                         """

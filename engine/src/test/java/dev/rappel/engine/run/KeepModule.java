@@ -32,8 +32,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Keeps a value under a key on a host in memory; without a value it only looks. The mode says what
- * goes wrong.
+ * Stores a value under a key on an in-memory host; without a value it only reads. The mode selects
+ * a fault to inject.
  */
 final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State> {
     record Arguments(String key, Optional<String> value, @DefaultValue("plain") String mode) {}
@@ -42,7 +42,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
 
     private static final Act OUST = Act.quiet(Act.Kind.CHANGE, "guest", "asked to leave");
 
-    /** A large file, which nothing here reads. */
+    /** A large upload whose file is never read. */
     static final Upload LARGE =
             new Upload(
                     new FileContent.Local(Path.of("large"), "5a", 5_000_000),
@@ -132,7 +132,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         return call.args().mode().equals("anything");
     }
 
-    /** The value that is kept under {@code pid}. */
+    /** Returns the value stored under {@code pid}. */
     @Override
     public Optional<String> process(State state, ModuleCall<Arguments> call) {
         return call.args().mode().equals("runs") || call.args().mode().equals("boots")
@@ -237,7 +237,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         return new Value.Fields(fields);
     }
 
-    /** All hosts that go together must be up; of a guest this one can rid itself. */
+    /** Requires all hosts of the partition to be up; a guest on this host has a remedy. */
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<Arguments> call, Act act)
             throws Failure, InterruptedException {

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Hosts that hold keys and values, and tell everything that was done to them. */
+/** In-memory key-value hosts that record every operation. */
 final class MemoryHosts implements Hosts {
     private final Map<String, Map<String, String>> kept = new TreeMap<>();
     private final List<String> done = new ArrayList<>();
@@ -44,15 +44,15 @@ final class MemoryHosts implements Hosts {
     private final Set<String> flickered = new HashSet<>();
     private boolean returns = true;
 
-    /** The first name of the machines that have several. */
+    /** The canonical name of each host alias. */
     final Map<String, String> names = new HashMap<>();
 
     private long uptime = 1000;
 
-    /** Seconds that go by between a guard's answer and what it allowed, the next one first. */
+    /** A queue of delays, in seconds, between a guard's verdict and the guarded act. */
     final Queue<Integer> asleep = new ArrayDeque<>();
 
-    /** What happens elsewhere while they go by. */
+    /** Runs during such a delay. */
     Runnable whileAsleep = () -> {};
 
     CyclicBarrier meeting = new CyclicBarrier(1);
@@ -61,7 +61,7 @@ final class MemoryHosts implements Hosts {
     Runnable onMeet = () -> {};
     Set<String> slow = Set.of();
 
-    /** Gets the longest that somebody waits for a host that is away, before it is missed. */
+    /** Receives the timeout of each failed attempt to connect to an unreachable host. */
     Consumer<Duration> onMiss = _ -> {};
 
     synchronized Map<String, String> of(String host) {
@@ -85,7 +85,7 @@ final class MemoryHosts implements Hosts {
         gone.remove(host);
     }
 
-    /** Its connection breaks when it is next asked for a sign of life. */
+    /** Breaks the host's connection at the next liveness probe. */
     synchronized void misses(String host) {
         flickered.add(host + " misses");
     }
@@ -99,7 +99,7 @@ final class MemoryHosts implements Hosts {
         shut.add(host);
     }
 
-    /** A run that was killed has left something at work there. */
+    /** Simulates a process left on the host by a killed run. */
     synchronized void isOrphaned(String host) {
         orphaned.add(host);
     }

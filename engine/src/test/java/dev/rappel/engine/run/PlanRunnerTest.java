@@ -34,7 +34,7 @@ final class PlanRunnerTest {
             """;
 
     @Test
-    void every_host_gets_what_the_plan_foresaw_and_a_second_run_changes_nothing() throws Exception {
+    void every_host_gets_the_planned_changes_and_a_second_run_changes_nothing() throws Exception {
         trial.hosts.of("h2").put("a", "one");
         Event.RunEnded end = trial.run(ONE);
         assertThat(end.failure()).isEmpty();
@@ -47,7 +47,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void what_somebody_else_did_since_the_plan_is_fine() throws Exception {
+    void a_planned_change_already_made_externally_is_accepted() throws Exception {
         trial.afterPlan = () -> trial.hosts.of("h1").put("a", "one");
         Event.RunEnded end = trial.run(ONE);
         assertThat(end.failure()).isEmpty();
@@ -55,7 +55,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void what_the_plan_did_not_foresee_is_not_done() throws Exception {
+    void an_unplanned_change_is_refused() throws Exception {
         List.of("h1", "h2", "h3").forEach(h -> trial.hosts.of(h).put("a", "one"));
         trial.afterPlan = () -> trial.hosts.of("h2").put("a", "other");
         assertThat(trial.kindOf(ONE)).isEqualTo(Failure.Kind.STALE);
@@ -63,7 +63,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_guard_that_says_no_keeps_everything_as_it_is() throws Exception {
+    void a_guard_denial_changes_nothing() throws Exception {
         trial.hosts.of("h3").put("down", "yes");
         Event.RunEnded end =
                 trial.run(
@@ -86,7 +86,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_text_that_was_changed_since_the_plan_is_not_written_over() throws Exception {
+    void content_edited_since_the_plan_is_not_overwritten() throws Exception {
         trial.hosts.of("h1").put("a", "old");
         trial.afterPlan = () -> trial.hosts.of("h1").put("a", "by hand");
         Event.RunEnded end =
@@ -103,7 +103,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_module_is_told_what_its_task_says_for_another_host() throws Exception {
+    void a_module_can_read_its_arguments_for_another_host() throws Exception {
         trial.run(
                 """
                 - hosts: h1
@@ -117,7 +117,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_question_that_nobody_could_answer_is_told_before_anything_begins() throws Exception {
+    void a_prompt_without_a_terminal_is_refused_up_front() throws Exception {
         trial.answer = Optional.empty();
         assertThat(
                         trial.kindOf(
@@ -150,15 +150,14 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_host_that_another_run_holds_stops_everything_before_it_begins() throws Exception {
+    void a_locked_host_stops_the_run_before_any_change() throws Exception {
         trial.hosts.isLocked("h3");
         assertThat(trial.kindOf(ONE)).isEqualTo(Failure.Kind.LOCKED);
         assertThat(trial.hosts.done()).isEmpty();
     }
 
     @Test
-    void what_a_killed_run_left_at_work_is_ended_and_told_before_anything_is_begun()
-            throws Exception {
+    void leftover_processes_are_killed_and_reported_first() throws Exception {
         trial.hosts.isOrphaned("h3");
         assertThat(trial.run(ONE).failure()).isEmpty();
         assertThat(trial.hosts.done().getFirst()).isEqualTo("h3 end what was left");
@@ -174,7 +173,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_host_that_tasks_are_delegated_to_is_taken_like_those_of_the_plays() throws Exception {
+    void delegate_hosts_are_locked_too() throws Exception {
         trial.hosts.isLocked("h3");
         assertThat(
                         trial.kindOf(
@@ -191,7 +190,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_task_is_repeated_until_its_own_result_is_right() throws Exception {
+    void a_task_is_retried_until_its_condition_is_met() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """
@@ -210,7 +209,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void what_never_comes_true_fails_after_its_last_try() throws Exception {
+    void an_unmet_condition_fails_after_the_last_attempt() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """
@@ -228,7 +227,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_loop_has_a_result_for_each_element_and_run_once_tells_all_hosts() throws Exception {
+    void a_loop_registers_each_item_and_run_once_shares_its_result() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """
@@ -260,7 +259,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void what_several_hosts_delegate_to_one_is_done_there_one_after_the_other() throws Exception {
+    void tasks_delegated_to_one_host_are_serialized() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """
@@ -278,7 +277,7 @@ final class PlanRunnerTest {
         assertThat(trial.hosts.done()).hasSize(3 * 12 + 12).doesNotHaveDuplicates();
     }
 
-    /** Runs it until its first change of {@code a}; {@code b} is slow to be looked at. */
+    /** Runs the playbook until its first change of {@code a}; observing {@code b} is slow. */
     private Event.RunEnded interrupted(String playbook) throws Exception {
         Thread runs = Thread.currentThread();
         trial.hosts.onPut = (_, _) -> runs.interrupt();
@@ -289,8 +288,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void how_to_go_on_after_an_interruption_is_said_once_by_the_author_of_the_play()
-            throws Exception {
+    void the_authors_advice_is_shown_once_after_an_interruption() throws Exception {
         Event.RunEnded end =
                 interrupted(
                         """
@@ -329,7 +327,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_stopped_run_tells_what_another_one_would_leave_out() throws Exception {
+    void a_stopped_run_lists_the_tasks_that_a_new_run_would_skip() throws Exception {
         Event.RunEnded end =
                 interrupted(
                         """
@@ -353,8 +351,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void what_a_roll_did_not_reach_of_an_earlier_play_is_done_when_it_is_resumed()
-            throws Exception {
+    void resume_runs_the_missed_follow_ups_of_an_earlier_play() throws Exception {
         String playbook =
                 """
                 - hosts: all
@@ -377,7 +374,7 @@ final class PlanRunnerTest {
         for (String mode : List.of("fails", "plain")) {
             trial.earlier = RecordedRun.read(trial.journal).orElseThrow().missed().changes();
             Files.delete(trial.journal);
-            // The mistake is mended, and the tasks stand further down.
+            // The mistake is fixed, which moves the tasks down in the file.
             Event.RunEnded _ = trial.run("# " + mode + "\n" + playbook.replace("fails", mode));
         }
         for (String host : List.of("h1", "h2", "h3")) {
@@ -388,7 +385,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_condition_that_never_came_true_is_told_with_what_it_saw() throws Exception {
+    void an_unmet_condition_is_reported_with_its_values() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """
@@ -410,7 +407,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void half_done_is_only_what_is_being_done_or_taken_back() throws Exception {
+    void only_changes_in_progress_or_in_rollback_are_unfinished() throws Exception {
         List<List<String>> half = new ArrayList<>();
         trial.hosts.onPut =
                 (host, key) -> {
@@ -456,7 +453,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void an_act_that_failed_has_failed_when_its_next_try_is_not_wanted_any_more() throws Exception {
+    void a_stop_between_retries_keeps_the_failure_of_an_act() throws Exception {
         Event.RunEnded end =
                 interruptedWhileWaiting("{key: b, value: one, mode: fails}\n      until: 'true'");
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
@@ -466,7 +463,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void a_task_that_only_waits_for_something_is_stopped_and_nothing_has_failed() throws Exception {
+    void stopping_a_polling_task_is_not_a_failure() throws Exception {
         Event.RunEnded end =
                 interruptedWhileWaiting(
                         "{key: counter}\n      until: 'false'\n      register: seen");
@@ -475,7 +472,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void what_only_checks_is_asked_again_when_its_connection_broke() throws Exception {
+    void a_check_is_retried_after_a_lost_connection() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """
@@ -489,7 +486,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void the_journal_tells_each_act_before_and_after_and_bears_a_torn_last_line() throws Exception {
+    void the_journal_brackets_each_act_and_tolerates_a_truncated_last_line() throws Exception {
         trial.run(ONE);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(trial.journal)))
                 .isEqualTo("rw-------");
@@ -510,7 +507,7 @@ final class PlanRunnerTest {
                 .isEqualTo(events.subList(0, events.size() - 1));
     }
 
-    /** Changing a changes something else on the host too. */
+    /** Makes a change of {@code a} also change another key on the host. */
     private void moves(String key, String value) {
         trial.hosts.onPut =
                 (host, put) -> {
@@ -521,7 +518,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void what_depends_on_a_look_after_a_change_is_known_only_then() throws Exception {
+    void an_observation_after_a_change_is_known_later() throws Exception {
         moves("old", "yes");
         Event.RunEnded end =
                 trial.run(
@@ -547,8 +544,7 @@ final class PlanRunnerTest {
             """;
 
     @Test
-    void after_what_may_change_anything_a_task_may_have_more_to_do_than_was_seen()
-            throws Exception {
+    void an_unpredictable_change_allows_unplanned_acts() throws Exception {
         trial.hosts.of("h1").put("b", "one");
         moves("b", "other");
         assertThat(trial.run(AFTER.formatted("anything")).failure()).isEmpty();
@@ -556,7 +552,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void after_what_changes_only_what_it_says_it_may_not() throws Exception {
+    void a_predictable_change_allows_no_unplanned_acts() throws Exception {
         trial.hosts.of("h1").put("b", "one");
         moves("b", "other");
         Event.RunEnded end = trial.run(AFTER.formatted("plain"));
@@ -564,7 +560,7 @@ final class PlanRunnerTest {
     }
 
     @Test
-    void each_turn_of_a_loop_begins_with_what_the_turns_before_it_told() throws Exception {
+    void an_iteration_sees_values_set_by_earlier_iterations() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The account of a run from its journal alone. */
+/** Reconstructs runs from their journals. */
 final class RecordedRunTest {
     private static final String ROLL =
             """
@@ -37,7 +37,7 @@ final class RecordedRunTest {
         this.trial = new Trial(folder);
     }
 
-    /** The run as it was when it had written this line, and was killed then. */
+    /** Returns the run as if it had been killed after writing this line. */
     private RecordedRun killedAfter(String kind, int times) throws Exception {
         List<String> lines = Files.readAllLines(trial.journal);
         int end = 0;
@@ -48,7 +48,7 @@ final class RecordedRunTest {
         return RecordedRun.read(cut).orElseThrow();
     }
 
-    /** The same, with an event more. */
+    /** Returns the run with one more event appended. */
     private RecordedRun with(String event) throws Exception {
         Path cut = folder.resolve("cut.jsonl");
         Files.writeString(
@@ -77,7 +77,7 @@ final class RecordedRunTest {
     }
 
     @Test
-    void a_run_that_ended_is_told_as_it_was_told_then() throws Exception {
+    void a_finished_run_reads_back_unchanged() throws Exception {
         trial.hosts.of("h2").put("a", "one");
         Event.RunEnded end = trial.run(ROLL);
         RecordedRun run = RecordedRun.read(trial.journal).orElseThrow();
@@ -88,7 +88,7 @@ final class RecordedRunTest {
     }
 
     @Test
-    void why_it_failed_and_what_to_do_is_told_too() throws Exception {
+    void the_failure_and_its_help_are_recorded() throws Exception {
         Event.RunEnded end = trial.run(ROLL + "        mode: fails\n");
         Failure failure = end.failure().orElseThrow();
         RecordedRun run = RecordedRun.read(trial.journal).orElseThrow();
@@ -117,7 +117,7 @@ final class RecordedRunTest {
     }
 
     @Test
-    void one_that_was_ended_while_it_stopped_is_told_from_one_that_was_killed() throws Exception {
+    void a_kill_while_stopping_is_distinguished_from_a_plain_kill() throws Exception {
         trial.run(ROLL);
         assertThat(killedAfter("act_started", 1).failure(ZoneOffset.UTC).orElseThrow().why())
                 .startsWith("it was killed");
@@ -126,7 +126,7 @@ final class RecordedRunTest {
     }
 
     @Test
-    void what_a_killed_run_had_begun_is_known() throws Exception {
+    void a_killed_run_lists_its_unfinished_changes() throws Exception {
         trial.run(ROLL);
         RecordedRun early = killedAfter("run_started", 1);
         assertThat(early.state()).isInstanceOf(RecordedRun.State.BrokenOff.class);
@@ -142,7 +142,7 @@ final class RecordedRunTest {
     }
 
     @Test
-    void what_a_new_run_would_skip_after_a_killed_one_is_known() throws Exception {
+    void a_killed_run_lists_its_missed_follow_ups() throws Exception {
         trial.run(
                 """
                 - hosts: h1, h2
@@ -159,7 +159,7 @@ final class RecordedRunTest {
     }
 
     @Test
-    void a_loop_is_reached_with_its_last_turn() throws Exception {
+    void a_loop_is_complete_after_its_last_iteration() throws Exception {
         trial.run(
                 """
                 - hosts: h1
@@ -180,7 +180,7 @@ final class RecordedRunTest {
     }
 
     @Test
-    void a_run_that_was_refused_before_it_began_is_none() throws Exception {
+    void a_run_refused_before_it_started_is_ignored() throws Exception {
         trial.answer = Optional.empty();
         Event.RunEnded _ = trial.run(ROLL.replace("serial: 1", "serial: 1, confirm: true"));
         assertThat(RecordedRun.read(trial.journal)).isEmpty();

@@ -29,8 +29,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_was_done_last_is_taken_back_first_and_what_must_follow_comes_at_the_end()
-            throws Exception {
+    void changes_are_undone_in_reverse_order_before_follow_up_steps() throws Exception {
         trial.hosts.of("h1").put("a", "old");
         Event.RunEnded end = trial.run(tasks("plain", "then", "plain", "fails"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
@@ -44,7 +43,7 @@ final class RollbackTest {
     private static final String ADVICE = "  if_stopped: call the night shift\n  tasks:";
 
     @Test
-    void a_host_that_boots_into_what_was_wanted_is_not_taken_back() throws Exception {
+    void a_host_that_boots_into_the_desired_state_is_not_rolled_back() throws Exception {
         trial.onPause = () -> trial.hosts.of("h1").put("a", "new");
         Event.RunEnded end = trial.run(tasks("boots"));
         assertThat(end.failure()).isEmpty();
@@ -52,14 +51,14 @@ final class RollbackTest {
     }
 
     @Test
-    void one_that_does_not_is_taken_back_once_its_time_is_over() throws Exception {
+    void a_host_that_does_not_converge_in_time_is_rolled_back() throws Exception {
         Event.RunEnded end = trial.run(tasks("boots"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(trial.pauses).hasSize(60);
     }
 
     @Test
-    void the_author_of_a_play_has_the_last_word_when_it_stops() throws Exception {
+    void the_advice_of_the_stopped_play_is_shown_last() throws Exception {
         Event.RunEnded end = trial.run(tasks("plain", "fails").replace("  tasks:", ADVICE));
         assertThat(end.failure().orElseThrow().help())
                 .endsWith("\ncall the night shift")
@@ -67,20 +66,20 @@ final class RollbackTest {
     }
 
     @Test
-    void the_author_of_another_play_is_not_asked() throws Exception {
+    void the_advice_of_another_play_is_not_shown() throws Exception {
         Event.RunEnded end = trial.run(tasks("fails") + tasks("plain").replace("  tasks:", ADVICE));
         assertThat(end.failure().orElseThrow().help()).doesNotContain("night shift");
     }
 
     @Test
-    void what_was_kept_for_a_way_back_goes_when_all_has_ended_well() throws Exception {
+    void backups_are_removed_after_success() throws Exception {
         Event.RunEnded end = trial.run(tasks("kept", "plain") + tasks("kept"));
         assertThat(end.failure()).isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h1 put a=new", "h1 put b=new", "h1 tidy a");
     }
 
     @Test
-    void what_was_kept_goes_too_when_a_later_play_fails_and_nobody_will_go_back() throws Exception {
+    void backups_are_removed_when_a_later_play_fails() throws Exception {
         trial.run(tasks("kept") + tasks("plain", "plain", "fails_kept"));
         assertThat(trial.hosts.done())
                 .filteredOn(d -> d.contains("tidy"))
@@ -88,13 +87,13 @@ final class RollbackTest {
     }
 
     @Test
-    void what_was_kept_stays_where_a_person_must_look() throws Exception {
+    void backups_are_kept_on_hosts_that_need_manual_action() throws Exception {
         trial.run(tasks("kept") + tasks("plain", "then", "fails_stuck"));
         assertThat(trial.hosts.done()).noneMatch(d -> d.contains("tidy"));
     }
 
     @Test
-    void what_cannot_be_tidied_up_is_told_and_spoils_nothing() throws Exception {
+    void a_failed_backup_cleanup_is_only_reported() throws Exception {
         trial.hosts.of("h1").put("full", "yes");
         Event.RunEnded end = trial.run(tasks("kept"));
         assertThat(end.failure()).isEmpty();
@@ -103,7 +102,7 @@ final class RollbackTest {
     }
 
     @Test
-    void a_host_that_cannot_be_put_back_needs_a_person() throws Exception {
+    void a_failed_rollback_needs_manual_action() throws Exception {
         Event.RunEnded end = trial.run(tasks("plain", "fails_stuck"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(end.failure().orElseThrow().evidence()).contains("no such thing");
@@ -111,7 +110,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_can_never_be_taken_back_is_named() throws Exception {
+    void irreversible_changes_are_listed() throws Exception {
         Event.RunEnded end = trial.run(tasks("forever", "fails"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(end.failure().orElseThrow().why()).contains("nobody can");
@@ -119,21 +118,20 @@ final class RollbackTest {
     }
 
     @Test
-    void a_failure_with_nothing_to_take_back_is_a_plain_failure() throws Exception {
+    void a_failure_with_nothing_to_roll_back_is_a_plain_failure() throws Exception {
         assertThat(trial.kindOf(tasks("fails_forever"))).isEqualTo(Failure.Kind.FAILED);
         assertThat(trial.all(Event.UndoStarted.class)).isEmpty();
     }
 
     @Test
-    void a_task_that_is_not_as_it_should_be_afterwards_has_failed() throws Exception {
+    void a_task_that_does_not_converge_fails() throws Exception {
         Event.RunEnded end = trial.run(tasks("idle"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(end.failure().orElseThrow().why()).contains("the change did not persist");
     }
 
     @Test
-    void a_lost_connection_is_mended_and_the_host_put_back_once_nothing_runs_there_any_more()
-            throws Exception {
+    void a_reconnected_host_is_rolled_back_once_its_command_is_killed() throws Exception {
         Event.RunEnded end = trial.run(tasks("plain", "lost"));
         Failure failure = end.failure().orElseThrow();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.PUT_BACK);
@@ -151,8 +149,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_has_no_way_back_and_was_broken_off_is_as_if_it_had_failed_by_itself()
-            throws Exception {
+    void an_interrupted_irreversible_change_counts_as_failed() throws Exception {
         Event.RunEnded end = trial.run(tasks("plain", "lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(end.failure().orElseThrow().help())
@@ -163,8 +160,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_was_broken_off_with_nothing_to_take_back_tells_of_the_lost_connection()
-            throws Exception {
+    void an_interrupted_change_with_nothing_to_undo_reports_the_lost_connection() throws Exception {
         Event.RunEnded end = trial.run(tasks("lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
         assertThat(end.failure().orElseThrow().why()).contains("may be partially applied");
@@ -172,8 +168,7 @@ final class RollbackTest {
     }
 
     @Test
-    void a_lost_connection_is_no_failure_when_looking_again_shows_that_it_was_done()
-            throws Exception {
+    void a_lost_connection_is_not_a_failure_if_the_act_completed() throws Exception {
         assertThat(trial.run(tasks("lost_after")).failure()).isEmpty();
     }
 
@@ -198,7 +193,7 @@ final class RollbackTest {
     }
 
     @Test
-    void a_host_that_is_away_for_a_while_is_waited_for_and_put_back() throws Exception {
+    void a_temporarily_unreachable_host_is_awaited_and_rolled_back() throws Exception {
         trial.hosts.losesForGood();
         trial.onPause =
                 () -> {
@@ -213,7 +208,7 @@ final class RollbackTest {
     }
 
     @Test
-    void a_clock_that_is_set_makes_the_wait_no_shorter() throws Exception {
+    void a_clock_jump_does_not_shorten_the_reconnect_timeout() throws Exception {
         trial.hosts.losesForGood();
         trial.onPause = () -> trial.jump = Duration.ofHours(1);
         trial.run(tasks("plain", "lost"));
@@ -223,7 +218,7 @@ final class RollbackTest {
     }
 
     @Test
-    void it_is_given_up_on_once_and_not_for_each_step_anew() throws Exception {
+    void the_reconnect_timeout_applies_once_and_not_per_step() throws Exception {
         trial.hosts.losesForGood();
         trial.run(tasks("plain", "lost"));
         assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus))
@@ -231,7 +226,7 @@ final class RollbackTest {
     }
 
     @Test
-    void tries_that_take_long_themselves_do_not_make_the_wait_longer() throws Exception {
+    void slow_attempts_do_not_extend_the_reconnect_timeout() throws Exception {
         Duration hangs = Duration.ofSeconds(25);
         trial.hosts.losesForGood();
         trial.hosts.onMiss = most -> trial.pauses.add(most.compareTo(hangs) < 0 ? most : hangs);
@@ -242,7 +237,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_was_begun_is_named_when_the_host_is_lost_on_the_way_back() throws Exception {
+    void started_changes_are_listed_if_the_host_is_lost_during_rollback() throws Exception {
         trial.hosts.onPut =
                 (host, key) -> {
                     if (key.equals("b")) {
@@ -256,7 +251,7 @@ final class RollbackTest {
     }
 
     @Test
-    void a_journal_that_cannot_be_written_does_not_forbid_the_way_back() throws Exception {
+    void an_unwritable_journal_does_not_prevent_the_rollback() throws Exception {
         trial.hosts.onPut =
                 (_, key) -> {
                     if (key.equals("b")) {
@@ -272,7 +267,7 @@ final class RollbackTest {
     }
 
     @Test
-    void so_is_one_on_which_only_something_without_a_way_back_was_begun() throws Exception {
+    void a_lost_host_with_only_irreversible_changes_is_unreachable() throws Exception {
         trial.hosts.losesForGood();
         Event.RunEnded end = trial.run(tasks("lost_forever"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
@@ -281,7 +276,7 @@ final class RollbackTest {
     }
 
     @Test
-    void a_host_that_is_away_before_anything_was_begun_is_only_unreachable() throws Exception {
+    void a_host_lost_before_any_change_is_only_unreachable() throws Exception {
         trial.afterPlan = () -> trial.hosts.isGone("h1");
         Event.RunEnded end = trial.run(tasks("plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
@@ -289,8 +284,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_ran_before_runs_again_though_something_else_does_not_look_as_it_did()
-            throws Exception {
+    void services_restart_even_if_verification_fails() throws Exception {
         Event.RunEnded end = trial.run(tasks("then", "stays", "fails"));
         assertThat(trial.hosts.done())
                 .endsWith("h1 drop c", "h1 tidy b", "h1 drop a", "h1 again a");
@@ -302,7 +296,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_does_not_come_up_again_does_not_keep_others_from_it() throws Exception {
+    void one_failed_service_restart_does_not_prevent_the_others() throws Exception {
         trial.hosts.of("h1").put("broken", "yes");
         Event.RunEnded end = trial.run(tasks("then", "then", "fails"));
         assertThat(trial.hosts.done()).endsWith("h1 again b", "h1 again a");
@@ -316,8 +310,7 @@ final class RollbackTest {
     }
 
     @Test
-    void nothing_is_started_on_what_could_not_be_taken_back_and_all_that_is_left_is_named()
-            throws Exception {
+    void a_failed_undo_step_skips_restarts_and_lists_the_remaining_changes() throws Exception {
         Event.RunEnded end = trial.run(tasks("plain", "then", "fails_stuck"));
         assertThat(trial.hosts.done()).noneMatch(d -> d.contains("again"));
         assertThat(end.failure().orElseThrow().help())
@@ -334,7 +327,7 @@ final class RollbackTest {
             """;
 
     @Test
-    void what_was_done_and_stays_is_told_when_a_later_look_fails() throws Exception {
+    void a_kept_change_is_reported_when_a_later_observation_fails() throws Exception {
         Event.RunEnded end = trial.run(tasks("forever") + "    - keep: {key: b}\n" + NEVER);
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(end.failure().orElseThrow().why()).contains("nobody can");
@@ -342,7 +335,7 @@ final class RollbackTest {
     }
 
     @Test
-    void what_fails_each_time_is_a_plain_failure_however_often_it_was_tried() throws Exception {
+    void a_task_that_fails_every_attempt_is_a_plain_failure() throws Exception {
         trial.hosts.onPut = (host, key) -> trial.hosts.of(host).remove(key);
         assertThat(trial.kindOf(tasks("fails_forever") + NEVER)).isEqualTo(Failure.Kind.FAILED);
         assertThat(trial.hosts.done()).hasSize(4);
@@ -350,13 +343,13 @@ final class RollbackTest {
     }
 
     @Test
-    void so_is_what_was_done_and_never_gave_what_the_task_waits_for() throws Exception {
+    void a_change_that_never_meets_its_condition_is_a_plain_failure() throws Exception {
         assertThat(trial.kindOf(tasks("forever") + NEVER)).isEqualTo(Failure.Kind.FAILED);
         assertThat(trial.all(Event.UndoStarted.class)).isEmpty();
     }
 
     @Test
-    void a_host_is_not_lost_where_the_one_that_its_task_is_delegated_to_is() throws Exception {
+    void an_unreachable_delegate_does_not_mark_the_host_as_lost() throws Exception {
         trial.hosts.onPut =
                 (host, _) -> {
                     if (host.equals("h1")) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Batches, their order, and what lies between them. */
+/** Batch sizes, host order, soak times and prompts. */
 final class RollingTest {
     private final Trial trial;
 
@@ -37,7 +37,7 @@ final class RollingTest {
     }
 
     @Test
-    void the_leader_goes_last_also_when_it_moves_on_the_way() throws Exception {
+    void the_leader_goes_last_even_if_leadership_moves() throws Exception {
         trial.hosts.of("h1").put("leader", "yes");
         trial.hosts.onPut =
                 (host, _) -> {
@@ -81,7 +81,7 @@ final class RollingTest {
     }
 
     @Test
-    void what_was_sent_early_does_not_stay_on_a_host_whose_turn_never_comes() throws Exception {
+    void early_uploads_are_removed_from_hosts_that_are_never_reached() throws Exception {
         trial.hosts.onPut =
                 (host, _) -> {
                     throw new IllegalStateException(host + " is told to fail");
@@ -101,7 +101,7 @@ final class RollingTest {
     }
 
     @Test
-    void parts_roll_each_by_itself() throws Exception {
+    void partitions_roll_independently() throws Exception {
         assertThat(trial.run(roll("serial: 1, partition: cluster, parallel: 2", "plain")).failure())
                 .isEmpty();
         assertThat(trial.all(Event.OrderDecided.class).stream().map(Event.OrderDecided::part))
@@ -112,7 +112,7 @@ final class RollingTest {
     }
 
     @Test
-    void a_guard_sees_the_hosts_of_its_part_only() throws Exception {
+    void a_guard_sees_only_the_hosts_of_its_partition() throws Exception {
         trial.hosts.of("h3").put("down", "yes");
         trial.run(roll("serial: 1, partition: cluster", "guarded"));
         assertThat(trial.hosts.done()).containsExactly("h1 put a=one", "h2 put a=one");
@@ -137,7 +137,7 @@ final class RollingTest {
     }
 
     @Test
-    void after_batches_that_changed_it_waits_and_before_the_next_it_asks() throws Exception {
+    void changed_batches_are_soaked_and_the_next_is_confirmed() throws Exception {
         trial.answer = Optional.of("y");
         trial.run(roll("serial: 1, soak: 1m, confirm: yes", "plain"));
         assertThat(trial.pauses.stream().reduce(Duration.ZERO, Duration::plus))
@@ -150,7 +150,7 @@ final class RollingTest {
     }
 
     @Test
-    void a_task_asks_once_for_each_batch_and_all_its_hosts_learn_the_answer() throws Exception {
+    void a_task_prompts_once_per_batch_and_shares_the_answer() throws Exception {
         trial.answer = Optional.of("one");
         assertThat(trial.run(roll("serial: 2", "asks")).failure()).isEmpty();
         assertThat(trial.questions).containsExactly("What is kept?", "What is kept?");
@@ -167,7 +167,7 @@ final class RollingTest {
     }
 
     @Test
-    void another_task_and_another_try_ask_anew() throws Exception {
+    void another_task_or_a_retry_prompts_again() throws Exception {
         trial.answer = Optional.of("two");
         trial.run(
                 """
@@ -191,14 +191,14 @@ final class RollingTest {
     }
 
     @Test
-    void a_play_that_wants_to_ask_does_not_begin_where_nobody_is() throws Exception {
+    void a_play_with_confirm_is_refused_without_a_terminal() throws Exception {
         assertThat(trial.kindOf(roll("serial: 1, confirm: yes", "plain")))
                 .isEqualTo(Failure.Kind.REFUSED);
         assertThat(trial.hosts.done()).isEmpty();
     }
 
     @Test
-    void a_host_that_is_lost_while_it_is_watched_is_not_followed_by_the_next() throws Exception {
+    void a_host_lost_during_the_soak_stops_the_roll() throws Exception {
         trial.onPause =
                 () -> {
                     if (trial.pauses.size() == 3) {
@@ -218,7 +218,7 @@ final class RollingTest {
     }
 
     @Test
-    void a_host_that_lets_nobody_in_any_more_is_not_followed_by_the_next() throws Exception {
+    void a_host_that_refuses_logins_stops_the_roll() throws Exception {
         trial.hosts.onPut = (host, _) -> trial.hosts.isShut(host);
         Event.RunEnded end = trial.run(roll("serial: 1, soak: 1m", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
@@ -230,8 +230,7 @@ final class RollingTest {
     }
 
     @Test
-    void a_connection_that_broke_while_a_host_is_watched_does_not_make_it_a_lost_one()
-            throws Exception {
+    void a_broken_connection_during_the_soak_is_retried() throws Exception {
         trial.onPause = () -> trial.hosts.misses("h1");
         assertThat(trial.run(roll("serial: 1, soak: 1m", "plain")).failure()).isEmpty();
     }
@@ -251,8 +250,7 @@ final class RollingTest {
     }
 
     @Test
-    void an_order_does_not_rest_on_an_answer_that_only_doing_it_again_could_renew()
-            throws Exception {
+    void the_order_never_uses_a_stale_result() throws Exception {
         trial.hosts.onPut =
                 (host, key) -> {
                     if (key.equals("b")) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Services that tasks have started must go on running. */
+/** Services started by tasks must keep running. */
 final class StartedServicesCheckTest {
     private static final String ROLL =
             """
@@ -27,7 +27,7 @@ final class StartedServicesCheckTest {
     }
 
     @Test
-    void a_roll_stops_at_a_service_that_fell_while_it_was_watched() throws Exception {
+    void a_service_that_crashes_during_the_soak_stops_the_roll() throws Exception {
         trial.onPause = () -> trial.hosts.of("h1").remove("pid");
         Event.RunEnded end = trial.run(ROLL);
         Failure failure = end.failure().orElseThrow();
@@ -38,8 +38,7 @@ final class StartedServicesCheckTest {
     }
 
     @Test
-    void without_a_soak_a_roll_stops_at_a_service_that_fell_while_the_next_host_was_worked_on()
-            throws Exception {
+    void without_a_soak_a_crash_during_the_next_batch_stops_the_roll() throws Exception {
         trial.hosts.of("h3").put("pid", "7");
         trial.hosts.onPut =
                 (host, _) -> {
@@ -54,14 +53,14 @@ final class StartedServicesCheckTest {
     }
 
     @Test
-    void one_that_was_restarted_since_is_not_the_same() throws Exception {
+    void a_restarted_process_counts_as_a_crash() throws Exception {
         trial.onPause = () -> trial.hosts.of("h1").put("pid", "8");
         assertThat(trial.run(ROLL).failure().orElseThrow().why())
                 .contains("process 8 is running instead");
     }
 
     @Test
-    void at_the_end_of_a_play_all_its_hosts_are_looked_at_again() throws Exception {
+    void all_hosts_are_checked_at_the_end_of_a_play() throws Exception {
         trial.hosts.onPut =
                 (host, _) -> {
                     if (host.equals("h2")) {
@@ -74,7 +73,7 @@ final class StartedServicesCheckTest {
     }
 
     @Test
-    void what_a_later_task_of_the_play_restarts_is_meant_to_be_another_process() throws Exception {
+    void a_restart_by_a_later_task_is_not_a_crash() throws Exception {
         trial.hosts.onPut =
                 (host, key) -> {
                     if (key.equals("b")) {
@@ -86,8 +85,7 @@ final class StartedServicesCheckTest {
     }
 
     @Test
-    void what_another_name_of_the_machine_restarts_is_meant_to_be_another_process()
-            throws Exception {
+    void a_restart_under_another_alias_is_not_a_crash() throws Exception {
         trial.hosts.names.put("h2", "h1");
         trial.hosts.onPut =
                 (host, _) -> trial.hosts.of(host).put("pid", host.equals("h1") ? "7" : "8");
@@ -97,8 +95,7 @@ final class StartedServicesCheckTest {
     }
 
     @Test
-    void what_a_task_of_another_host_restarts_there_is_meant_to_be_another_process()
-            throws Exception {
+    void a_restart_by_a_delegated_task_is_not_a_crash() throws Exception {
         trial.hosts.onPut =
                 (host, _) -> {
                     if (trial.hosts.done().size() == 2) {

@@ -57,7 +57,7 @@ final class Trial {
     Optional<String> answer = Optional.empty();
     Runnable afterPlan = () -> {};
 
-    /** What the run that is resumed has changed. */
+    /** The changes made by the run being resumed. */
     Set<EarlierChange> earlier = Set.of();
 
     ResumeState resumed = ResumeState.NONE;
@@ -164,7 +164,7 @@ final class Trial {
         }
     }
 
-    /** The changes that would be half done if the run ended now. */
+    /** Returns the changes that would be unfinished if the run ended now. */
     List<String> halfDone() {
         return runner.orElseThrow().halfDone();
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts without a failure when another one of their batch has failed. */
+/** What happens to the other hosts of a batch when one fails. */
 final class UnfinishedHostRollbackTest {
     private final Trial trial;
 
@@ -26,7 +26,7 @@ final class UnfinishedHostRollbackTest {
         return text.toString();
     }
 
-    /** The host's value is another one as soon as it is put. */
+    /** Makes the host's value change right after it is written. */
     private void fails(String host, String key) {
         trial.hosts.onPut =
                 (on, put) -> {
@@ -37,7 +37,7 @@ final class UnfinishedHostRollbackTest {
     }
 
     @Test
-    void hosts_that_are_half_way_when_another_one_fails_are_put_back_with_it() throws Exception {
+    void unfinished_hosts_are_rolled_back_with_the_failed_one() throws Exception {
         fails("h1", "b");
         Event.RunEnded end = trial.run(tasks("then", "plain", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
@@ -58,8 +58,7 @@ final class UnfinishedHostRollbackTest {
     }
 
     @Test
-    void hosts_stay_half_way_where_the_way_back_is_not_whole_and_nothing_was_interrupted()
-            throws Exception {
+    void changes_are_kept_if_one_is_irreversible_and_nothing_was_interrupted() throws Exception {
         fails("h1", "b");
         Event.RunEnded end = trial.run(tasks("plain", "forever", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
@@ -68,7 +67,7 @@ final class UnfinishedHostRollbackTest {
     }
 
     @Test
-    void what_was_interrupted_there_is_brought_back_and_what_stays_is_told() throws Exception {
+    void an_interrupted_service_is_restored_and_kept_changes_are_reported() throws Exception {
         fails("h1", "b");
         Event.RunEnded end = trial.run(tasks("guarded", "forever", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
@@ -78,7 +77,7 @@ final class UnfinishedHostRollbackTest {
     }
 
     @Test
-    void what_a_guard_had_to_allow_is_not_interrupted_again_for_another_host() throws Exception {
+    void a_guarded_change_is_not_undone_for_another_hosts_failure() throws Exception {
         fails("h1", "c");
         Event.RunEnded end = trial.run(tasks("plain", "away", "plain", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
@@ -88,7 +87,7 @@ final class UnfinishedHostRollbackTest {
     }
 
     @Test
-    void what_hosts_that_are_done_found_done_by_the_failed_one_stays() throws Exception {
+    void a_failed_hosts_change_is_kept_if_finished_hosts_need_it() throws Exception {
         fails("h1", "b");
         Event.RunEnded end =
                 trial.run(
@@ -114,7 +113,7 @@ final class UnfinishedHostRollbackTest {
     }
 
     @Test
-    void hosts_that_have_no_part_in_the_task_that_failed_are_done() throws Exception {
+    void hosts_not_involved_in_the_failed_task_are_done() throws Exception {
         Event.RunEnded end =
                 trial.run(
                         """
