@@ -9,7 +9,7 @@ final class AvailabilityProberTest {
     private static final Duration EVERY = Duration.ofMillis(300);
 
     @Test
-    void each_member_keeps_its_own_part_of_the_time_however_long_answers_take() {
+    void each_member_keeps_its_probe_slot_regardless_of_latency() {
         assertThat(turn(0, 0, 0)).isEqualTo(300);
         assertThat(turn(5, 0, 0)).isEqualTo(300);
         assertThat(turn(5, 0, 100)).isEqualTo(100);
@@ -18,7 +18,7 @@ final class AvailabilityProberTest {
     }
 
     @Test
-    void one_that_does_not_answer_is_left_alone_for_a_while() {
+    void backs_off_from_an_unresponsive_member() {
         assertThat(turn(650, 100, 100)).isEqualTo(1_000);
     }
 

@@ -27,7 +27,7 @@ final class AvailabilityRecorderTest {
     }
 
     @Test
-    void a_member_that_is_away_is_no_gap_for_clients_of_all() {
+    void one_member_being_down_is_not_a_cluster_gap() {
         recorder.member("h1", 0);
         recorder.member("h2", 0);
         for (int at = 10; at <= 1_000; at += 10) {
@@ -51,7 +51,7 @@ final class AvailabilityRecorderTest {
     }
 
     @Test
-    void silence_to_the_end_is_told_even_where_nothing_was_ever_answered() {
+    void reports_a_final_gap_even_without_any_success() {
         recorder.member("h1", 0);
         recorder.failed();
         recorder.end(3_000 * MILLI, true);
@@ -88,7 +88,7 @@ final class AvailabilityRecorderTest {
     }
 
     @Test
-    void the_slowest_of_a_hundred_is_no_more_than_five_per_cent_off() {
+    void p99_is_accurate_to_five_percent() {
         LatencyHistogram latencies = new LatencyHistogram();
         assertThat(latencies.p99()).isZero();
         for (int i = 1; i <= 1_000; i++) {
@@ -102,7 +102,7 @@ final class AvailabilityRecorderTest {
     }
 
     @Test
-    void figures_are_told_as_people_write_them() {
+    void formats_durations_and_counts() {
         assertThat(
                         List.of(
                                 AvailabilityText.count(1_240),

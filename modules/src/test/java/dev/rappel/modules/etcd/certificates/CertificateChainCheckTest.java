@@ -20,7 +20,7 @@ final class CertificateChainCheckTest {
     CertificateChainCheckTest() throws Exception {}
 
     @Test
-    void any_authority_on_the_way_is_enough() throws Exception {
+    void trusting_any_ca_in_the_chain_is_enough() throws Exception {
         List<X509Certificate> bundle = read(leaf + issued + root.certificate());
         assertThat(CertificateChainCheck.of(bundle, read(root.certificate()))).isTrue();
         assertThat(CertificateChainCheck.of(bundle, read(issued))).isTrue();
@@ -28,7 +28,7 @@ final class CertificateChainCheckTest {
     }
 
     @Test
-    void what_else_lies_in_the_file_does_no_harm() throws Exception {
+    void ignores_unrelated_entries_in_the_file() throws Exception {
         String other = new TestAuthority("other").certificate();
         assertThat(
                         CertificateChainCheck.of(
@@ -40,7 +40,7 @@ final class CertificateChainCheckTest {
 
     /** As where both were made with the same number of days, one after the other. */
     @Test
-    void a_certificate_may_outlive_a_plain_authority() throws Exception {
+    void a_certificate_may_outlive_a_plain_ca() throws Exception {
         assertThat(CertificateChainCheck.of(read(leaf), read(middle.plainCertificate()))).isTrue();
     }
 

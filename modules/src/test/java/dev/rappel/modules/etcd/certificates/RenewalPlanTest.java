@@ -52,7 +52,7 @@ final class RenewalPlanTest {
     }
 
     @Test
-    void certificates_of_the_same_authority_come_at_once() throws Exception {
+    void certificates_of_the_same_ca_come_at_once() throws Exception {
         give("a", good(old, "a"));
         give("b", good(old, "b"));
         RenewalPlan renewal = renewal(false);
@@ -84,7 +84,7 @@ final class RenewalPlanTest {
     }
 
     @Test
-    void a_new_authority_is_trusted_before_it_is_used_and_the_old_one_goes_last() throws Exception {
+    void a_new_ca_is_trusted_before_it_is_used_and_the_old_one_goes_last() throws Exception {
         Identity newA = good(next, "a");
         Identity newB = good(next, "b");
         give("a", newA);
@@ -116,7 +116,7 @@ final class RenewalPlanTest {
     }
 
     @Test
-    void the_old_authority_stays_while_a_member_needs_it() throws Exception {
+    void the_old_ca_stays_while_a_member_needs_it() throws Exception {
         trusted += next.certificate();
         a = good(next, "a");
         give("a", a);
@@ -126,7 +126,7 @@ final class RenewalPlanTest {
     }
 
     @Test
-    void what_is_wrong_with_them_is_told_before_any_is_used() throws Exception {
+    void reports_invalid_certificates_before_installing_any() throws Exception {
         give("b", good(old, "b"));
         give("a", good(next, "a"));
         assertThat(problems(false)).contains("a CA that a does not trust: CN=next");
@@ -143,7 +143,7 @@ final class RenewalPlanTest {
     }
 
     @Test
-    void others_may_let_in_only_certain_names() throws Exception {
+    void peers_may_accept_only_certain_names() throws Exception {
         give("a", good(old, "a"));
         give("b", good(old, "b"));
         more = "--peer-cert-allowed-cn a,b";

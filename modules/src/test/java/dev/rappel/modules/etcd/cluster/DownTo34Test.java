@@ -31,7 +31,7 @@ final class DownTo34Test {
             value = Moment.class,
             names = "STARTED_WITHOUT_SWITCH",
             mode = EnumSource.Mode.EXCLUDE)
-    void with_all_members_there_it_is_well_whichever_versions_they_have(Moment moment) {
+    void a_complete_cluster_is_healthy_with_mixed_versions(Moment moment) {
         assertThat(ClusterHealthCheck.findings(Trace34.at(moment).cluster())).isEmpty();
     }
 
@@ -48,7 +48,7 @@ final class DownTo34Test {
             value = Moment.class,
             names = "STARTED_WITHOUT_SWITCH",
             mode = EnumSource.Mode.EXCLUDE)
-    void each_follower_can_be_spared_and_the_leader_hands_over_first(Moment moment) {
+    void followers_may_stop_and_the_leader_transfers_leadership_first(Moment moment) {
         ClusterState state = Trace34.at(moment).cluster();
         String leader = state.leader().orElseThrow().host();
         if (H3_LEADS.contains(moment)) {
@@ -83,7 +83,7 @@ final class DownTo34Test {
 
     /** 3.4 and 3.5 tell neither, and a number above 2^63 is still a number. */
     @Test
-    void what_these_versions_do_not_tell_is_taken_for_not_told() {
+    void fields_that_old_versions_omit_are_empty() {
         for (Moment moment : Moment.values()) {
             for (MemberReport.Answered a : Trace34.at(moment).cluster().answered()) {
                 assertThat(a.status().storage()).isEmpty();

@@ -21,7 +21,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void of_several_starts_the_last_that_says_why_counts() {
+    void the_latest_start_with_a_fatal_line_wins() {
         assertThat(
                         JournalExplainer.reason(
                                 List.of(
@@ -36,7 +36,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void a_program_that_is_older_than_the_data_tells_that_the_downgrade_was_called_off() {
+    void a_binary_older_than_its_data_suggests_a_cancelled_downgrade() {
         String log =
                 """
                 why it ended right after its start
@@ -49,7 +49,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void a_member_that_a_downgrade_keeps_out_is_not_told_that_there_is_none() {
+    void a_member_rejected_by_a_downgrade_gets_its_own_remedy() {
         String help =
                 help(
                         "{\"level\":\"fatal\",\"msg\":\"invalid downgrade; server version is not allowed to join"
@@ -79,7 +79,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void a_3_7_that_cannot_read_what_3_5_wrote_says_so_and_the_cure_is_told() {
+    void explains_3_7_crashing_on_entries_of_3_5() {
         String log =
                 """
                 {"level":"panic","caller":"schedule/schedule.go:202","msg":"execute job failed","job":"server_applyAll","panic":"unmarshal should never fail (proto: cannot parse invalid wire-format data)","stacktrace":"x"}
@@ -96,7 +96,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void a_3_6_that_ends_on_keys_of_etcd_2_says_so() {
+    void explains_3_6_exiting_on_v2_keys() {
         String store = "detected disallowed custom content in v2store for stage --v2-deprecation=x";
         for (String line :
                 List.of(
@@ -113,7 +113,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void what_requires_a_member_and_does_not_run_again_is_named() {
+    void names_a_dependent_unit_that_did_not_restart() {
         ScriptResult reply =
                 new ScriptResult(4, "flanneld.service\nwhy it ran before\npanic: no lease\n", "");
         assertThat(JournalExplainer.failure("h1", "etcd.service", reply))
@@ -122,7 +122,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void on_the_way_back_too_the_reason_is_what_the_journal_says() {
+    void a_rollback_also_takes_the_reason_from_the_journal() {
         ScriptResult old =
                 new ScriptResult(
                         3,
@@ -145,7 +145,7 @@ final class JournalExplainerTest {
     }
 
     @Test
-    void the_last_words_of_the_program_that_ran_before_are_left_out() {
+    void ignores_log_lines_of_the_previous_process() {
         String log =
                 """
                 why it ended right after its start

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The choice among a member's addresses. */
 final class MemberConnectorTest {
     @Test
-    void a_member_is_spoken_to_as_it_listens_at_the_address_that_was_chosen() throws Failure {
+    void uses_the_scheme_of_the_chosen_listen_address() throws Failure {
         Map<String, String> mixed =
                 Map.of(
                         "listen-client-urls", "http://127.0.0.1:2379,https://10.0.0.1:2379",
@@ -28,7 +28,7 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void one_that_listens_everywhere_is_asked_on_its_own_host_under_its_own_name() throws Failure {
+    void a_wildcard_listener_is_reached_on_loopback_with_its_advertised_name() throws Failure {
         Map<String, String> everywhere =
                 Map.of(
                         "listen-client-urls", "https://0.0.0.0:2379",
@@ -38,7 +38,7 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void requests_that_are_not_grpc_go_where_the_member_was_told_to_answer_them() throws Failure {
+    void http_requests_use_the_separate_http_address() throws Failure {
         assertThat(MemberConnector.web(told(Map.of()), "one")).isEmpty();
         Map<String, String> apart = Map.of("listen-client-http-urls", "http://0.0.0.0:8080");
         assertThat(MemberConnector.web(told(apart), "one"))
@@ -56,7 +56,7 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void one_with_a_whitelist_is_asked_by_a_name_in_it() {
+    void uses_a_name_from_the_host_whitelist() {
         assertThat(MemberConnector.listedName(told(Map.of()), "10.0.0.1")).isEqualTo("10.0.0.1");
         Map<String, String> listed = Map.of("host-whitelist", "one.example, 10.0.0.1");
         assertThat(MemberConnector.listedName(told(listed), "10.0.0.1")).isEqualTo("10.0.0.1");
@@ -66,8 +66,7 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void what_a_process_was_told_is_read_with_an_old_systemd_too(@TempDir Path folder)
-            throws Exception {
+    void reads_process_options_with_an_old_systemd(@TempDir Path folder) throws Exception {
         Map<String, String> exported = Map.of("ETCD_NAME", "one");
         try (UnitHere host = new UnitHere(folder.toRealPath(), exported, "--data-dir=data")) {
             host.reportProgress();
@@ -78,8 +77,7 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void a_mapping_that_only_holds_an_anchor_tells_nothing_of_the_member(@TempDir Path temporary)
-            throws Exception {
+    void ignores_a_mapping_that_only_holds_an_anchor(@TempDir Path temporary) throws Exception {
         Path folder = temporary.toRealPath();
         Files.writeString(
                 folder.resolve("etcd.yml"),
@@ -98,8 +96,8 @@ final class MemberConnectorTest {
     }
 
     @Test
-    void behind_a_shell_it_is_found_by_its_program_and_where_there_is_none_nobody_else_is_asked(
-            @TempDir Path folder) throws Exception {
+    void finds_etcd_behind_a_wrapper_and_fails_if_there_is_none(@TempDir Path folder)
+            throws Exception {
         String url = "--listen-client-urls=http://127.0.0.1:4001";
         try (UnitHere host = new UnitHere(folder.toRealPath(), Map.of(), url)) {
             Process log = new ProcessBuilder("cat").start();
@@ -120,7 +118,7 @@ final class MemberConnectorTest {
 
     /** etcd read that file when it was started, and a restart is what is to bring the new one. */
     @Test
-    void one_whose_file_was_written_since_is_asked_where_it_listens() throws Failure {
+    void uses_the_listening_sockets_if_the_config_file_changed() throws Failure {
         // 10.0.0.1 at 2379 and at 2380, and ::1 at 2379
         List<ListeningSocket> open =
                 Stream.of("0100000A:094C", "0100000A:094B", "00000000000000000000000001000000:094B")

@@ -18,12 +18,12 @@ final class QuorumGuardTest {
     private static final long CLUSTER = 99;
 
     @Test
-    void a_follower_of_three_well_members_can_be_spared() {
+    void a_follower_of_three_healthy_members_may_stop() {
         assertThat(QuorumGuard.judge(cluster(3, 1), "h2")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
-    void nobody_can_be_spared_while_another_is_away_and_it_is_named() {
+    void no_member_may_stop_while_another_is_down() {
         GuardVerdict verdict = QuorumGuard.judge(without(cluster(3, 1), "h3"), "h2");
         assertThat(verdict)
                 .isInstanceOfSatisfying(
@@ -36,13 +36,13 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void the_one_that_is_away_itself_costs_nothing() {
+    void a_member_that_is_already_down_may_stop() {
         assertThat(QuorumGuard.judge(without(cluster(3, 1), "h3"), "h3"))
                 .isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
-    void a_change_is_not_taken_back_on_a_member_whose_vote_another_one_still_needs() {
+    void no_rollback_on_a_member_whose_vote_is_needed() {
         ClusterState lone = without(without(cluster(3, 3), "h1"), "h2");
         assertThat(QuorumGuard.judgeBack(lone, "h1")).isInstanceOf(GuardVerdict.Denied.class);
         assertThat(QuorumGuard.judgeBack(without(lone, "h3"), "h1"))
@@ -52,7 +52,7 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void the_leader_hands_over_first() {
+    void the_leader_transfers_leadership_first() {
         assertThat(QuorumGuard.judge(cluster(3, 1), "h1"))
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
@@ -61,7 +61,7 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void handing_over_does_not_help_where_the_others_are_no_quorum_or_there_are_none() {
+    void no_leadership_transfer_without_a_quorum_of_other_voters() {
         assertThat(QuorumGuard.isToHandOver(without(cluster(3, 1), "h3"), "h1")).isFalse();
         assertThat(QuorumGuard.isToHandOver(cluster(2, 1), "h1")).isFalse();
         assertThat(QuorumGuard.isToHandOver(cluster(1, 1), "h1")).isFalse();
@@ -69,7 +69,7 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void one_that_came_up_alone_without_its_data_is_told_from_a_member_of_another_cluster() {
+    void distinguishes_a_rebootstrapped_member_from_a_foreign_one() {
         List<MemberReport> seen = new ArrayList<>(cluster(3, 1).seen());
         MemberReport.Answered third = (MemberReport.Answered) seen.removeLast();
         seen.add(
@@ -173,7 +173,7 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void where_nobody_knows_the_members_nothing_is_stopped() {
+    void no_member_may_stop_without_a_member_list() {
         assertThat(
                         QuorumGuard.judge(
                                 new ClusterState(
@@ -189,12 +189,12 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void a_cluster_that_is_well_has_no_findings() {
+    void a_healthy_cluster_has_no_findings() {
         assertThat(ClusterHealthCheck.findings(cluster(3, 2))).isEmpty();
     }
 
     @Test
-    void whom_authentication_keeps_out_is_told_nothing_of_the_quorum() {
+    void an_auth_rejection_is_not_reported_as_a_lost_quorum() {
         assertThat(ClusterHealthCheck.serving(refused(MemberReason.TIMEOUT))).isPresent();
         assertThat(ClusterHealthCheck.serving(refused(MemberReason.LOGIN_NEEDED))).isEmpty();
     }

@@ -29,27 +29,27 @@ final class RunningMemberOptionsTest {
             """;
 
     @Test
-    void one_that_was_added_in_the_middle_of_a_downgrade_is_told_what_lets_it_in() {
+    void explains_a_member_that_cannot_join_during_a_downgrade() {
         assertThat(down("failed", NO_ENTRY).help())
                 .contains("cannot join while a downgrade is enabled", "etcd-downgrade-cancel.yml");
     }
 
     @Test
-    void one_that_is_too_old_for_its_data_says_so_and_the_way_back_is_told() {
+    void a_binary_too_old_for_its_data_gets_the_rollback_as_help() {
         Failure down = down("failed");
         assertThat(down.why()).contains("has no process: discovery failed", "is not supported");
         assertThat(down.help()).contains("etcd-downgrade-cancel.yml").doesNotContain("etcd_unit");
     }
 
     @Test
-    void one_that_was_stopped_said_nothing_that_matters() {
+    void a_cleanly_stopped_member_has_no_fatal_message() {
         Failure down = down("inactive");
         assertThat(down.why()).isEqualTo("the unit etcd has no process");
         assertThat(down.help()).contains("systemctl status etcd", "etcd_unit");
     }
 
     @Test
-    void on_one_that_systemd_has_given_up_on_the_way_to_start_it_is_told() {
+    void explains_how_to_start_a_unit_that_hit_its_start_limit() {
         String log =
                 """
                 Starting etcd.service - etcd...

@@ -85,7 +85,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void gates_become_flags_in_3_5_and_its_other_default_is_said() {
+    void gates_become_flags_in_3_5_and_changed_defaults_are_pinned() {
         ConfigTranslation done =
                 ConfigTranslator.translate(
                         flags(
@@ -106,7 +106,7 @@ final class ConfigTranslatorTest {
 
     /** Else 3.5 would leave out what 3.6 did, without a word. */
     @Test
-    void a_gate_that_stands_for_all_others_becomes_their_flags_but_for_those_that_are_said() {
+    void an_umbrella_gate_expands_except_for_explicit_gates() {
         ConfigTranslation done =
                 ConfigTranslator.translate(
                         flags(
@@ -128,7 +128,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void a_certificate_for_clients_is_let_go_where_no_other_member_misses_it() {
+    void drops_a_client_certificate_that_no_peer_needs() {
         ConfigTranslation done =
                 ConfigTranslator.translate(
                         flags(
@@ -148,7 +148,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void the_way_to_3_4_says_the_defaults_of_3_5_and_how_to_start_on_its_data() {
+    void a_downgrade_to_3_4_pins_defaults_and_sets_the_compatibility_flag() {
         ConfigTranslation done =
                 ConfigTranslator.translate(
                         flags(
@@ -173,7 +173,7 @@ final class ConfigTranslatorTest {
 
     /** A member that was swapped by hand: its configuration is read as one of 3.5. */
     @Test
-    void a_flag_of_the_next_version_does_not_take_the_word_behind_it() {
+    void a_boolean_flag_of_the_next_version_takes_no_argument() {
         MemberConfig config =
                 flags(
                         lines(
@@ -185,7 +185,7 @@ final class ConfigTranslatorTest {
 
     /** Its raft snapshots tell when it may go, and nobody reads those here: so it stays. */
     @Test
-    void how_to_start_on_data_of_3_5_is_never_taken_away_by_what_leads_to_3_4() {
+    void a_downgrade_to_3_4_never_removes_the_compatibility_flag() {
         MemberConfig old =
                 flags(lines("[Service]", "ExecStart=/usr/local/bin/etcd --name=m1"), V35);
         MemberConfig now = config(V34, ConfigTranslator.translate(old, V35, V34).files(), old);
@@ -416,7 +416,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void a_mapping_without_keys_goes_before_3_6_ends_on_it() {
+    void removes_an_empty_mapping_that_would_crash_3_6() {
         MemberConfig config =
                 ofFile(
                         V35,
@@ -428,7 +428,7 @@ final class ConfigTranslatorTest {
 
     /** "panic: interface conversion: interface {} is nil, not bool" */
     @Test
-    void a_key_without_a_value_goes_where_3_6_would_end_on_it() {
+    void removes_an_empty_key_that_would_crash_3_6() {
         String file =
                 """
                 name: m1
@@ -509,7 +509,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void keys_in_braces_are_read_and_go_from_between_the_others() {
+    void reads_and_removes_keys_in_a_flow_mapping() {
         MemberConfig config =
                 ofFile(
                         V36,
@@ -619,7 +619,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void what_a_shell_gives_etcd_is_given_to_it_when_the_shell_is_replaced() {
+    void preserves_the_environment_of_a_replaced_wrapper() {
         List<ConfigSources.TextFile> unit =
                 texts(
                         Map.of(
@@ -666,7 +666,7 @@ final class ConfigTranslatorTest {
 
     /** etcd refuses a flag beside its variable. */
     @Test
-    void what_a_shell_gives_etcd_counts_before_the_units_variables_and_takes_their_place() {
+    void wrapper_options_override_the_units_variables() {
         MemberConfig running =
                 MemberConfig.of(
                         new ConfigSources(
@@ -771,7 +771,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void the_new_program_is_asked_about_values_as_systemd_fills_them_in() {
+    void the_new_binary_validates_expanded_values() {
         MemberConfig config =
                 config(
                         V35,
@@ -800,7 +800,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void an_empty_variable_is_no_option_for_the_program_to_judge() {
+    void an_empty_variable_is_not_passed_for_validation() {
         String unit =
                 "[Service]\nEnvironment=ETCD_SNAPSHOT_COUNT= ETCD_NAME=m1\nExecStart=/b/etcd\n";
         assertThat(ConfigTranslator.translate(flags(unit, V37), V37, V37).flags())
@@ -881,7 +881,7 @@ final class ConfigTranslatorTest {
     }
 
     @Test
-    void what_was_unset_on_the_way_down_counts_again_on_the_way_up() {
+    void an_upgrade_restores_variables_that_the_downgrade_unset() {
         MemberConfig config = packaged("ETCD_CORRUPT_CHECK_TIME=4h");
 
         MemberConfig down =
@@ -897,7 +897,7 @@ final class ConfigTranslatorTest {
 
     /** Variables, for a flag that 3.7 does not know would have kept it from starting. */
     @Test
-    void what_the_way_down_left_alone_the_way_back_leaves_alone() {
+    void a_rollback_leaves_alone_what_the_downgrade_did() {
         KnownOptions old = KnownOptions.of(V36);
         for (String flag : old.flags().keySet()) {
             for (String value : List.of(old.flags().get(flag).byDefault(), "true", "7")) {

@@ -44,7 +44,7 @@ final class FileValueCheckTest {
                 "host-whitelist: [a]; a string",
                 "client-transport-security:|client-cert-auth: 'false'; true or false"
             })
-    void what_etcd_does_not_take_is_told(String line, String why) {
+    void reports_values_of_the_wrong_type(String line, String why) {
         assertThat(mistake(line)).hasValueSatisfying(told -> assertThat(told).contains(why, "/y"));
     }
 
@@ -70,7 +70,7 @@ final class FileValueCheckTest {
                 "client-cert-auth: 'yes'",
                 "client-transport-security: {client-cert-auth: true, cert-file: /c}"
             })
-    void what_it_takes_is_not(String line) {
+    void accepts_valid_values(String line) {
         assertThat(mistake(line)).isEmpty();
     }
 }

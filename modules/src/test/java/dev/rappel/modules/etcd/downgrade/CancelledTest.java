@@ -37,7 +37,7 @@ final class CancelledTest {
     }
 
     @Test
-    void without_a_quorum_it_cannot_be_called_off_and_who_is_missing_is_told() {
+    void cancelling_without_a_quorum_names_the_missing_members() {
         assertThat(change(dead(1), dead(2), enabled(3)))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
@@ -55,7 +55,7 @@ final class CancelledTest {
     }
 
     @Test
-    void members_of_3_5_do_not_tell_that_it_is_on_and_it_counts_once_that_is_known() {
+    void a_downgrade_that_3_5_does_not_report_counts_once_detected() {
         ClusterState seen =
                 new ClusterState(List.of(quiet(1), quiet(2), quiet(3)), Map.of("h1", "etcd"));
         MinorVersion target = new MinorVersion(3, 5);

@@ -42,7 +42,7 @@ final class RaftSnapshotTest {
     }
 
     @Test
-    void who_keeps_them_from_being_written_is_told_with_the_release_that_needs_none() {
+    void names_the_blocking_members_and_an_unaffected_release() {
         assertThat(change(CancelledTest.dead(3)))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 /** The next leader while a recorded cluster goes from 3.5.33 to 3.4.45. */
 final class HeirOf35Test {
     @Test
-    void a_member_that_runs_3_4_already_is_the_heir() {
+    void prefers_a_successor_already_on_3_4() {
         assertThat(heir(Moment.FIRST_DONE)).isEqualTo("h1");
         assertThat(heir(Moment.SECOND_DONE)).isIn("h1", "h2");
     }
 
     @Test
-    void a_member_with_damaged_data_never_is() {
+    void never_chooses_a_corrupt_member() {
         ClusterState state = Trace34.at(Moment.FIRST_DONE).cluster();
         MemberAlarm damage =
                 new MemberAlarm(state.on("h1").orElseThrow().status().id(), MemberAlarm.CORRUPT);

@@ -92,13 +92,13 @@ final class LateHandoverTest {
     }
 
     @Test
-    void leadership_that_went_has_gone_whatever_the_answer_was() throws Exception {
+    void a_completed_transfer_succeeds_despite_an_error() throws Exception {
         member.happens = true;
         assertThat(LeadershipTransfer.goes(host, rpc, HEIR, TERM)).isTrue();
     }
 
     @Test
-    void where_it_stays_the_reason_is_etcds_own() {
+    void a_failed_transfer_reports_etcds_error() {
         assertThatThrownBy(() -> LeadershipTransfer.goes(host, rpc, HEIR, TERM))
                 .hasMessageContaining("transfer leadership to 2")
                 .hasMessageContaining("leader transfer took too long");

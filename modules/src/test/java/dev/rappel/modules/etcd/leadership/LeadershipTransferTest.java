@@ -15,20 +15,20 @@ final class LeadershipTransferTest {
     private final long term = member.raftTerm();
 
     @Test
-    void it_is_gone_once_the_member_follows_another() {
+    void complete_once_the_member_follows_another() {
         assertThat(LeadershipTransfer.way(leadBy(member.id() + 1), term))
                 .isEqualTo(LeadershipTransfer.Way.GONE);
     }
 
     @Test
-    void it_is_on_its_way_while_nobody_else_leads() {
+    void in_progress_until_another_member_leads() {
         assertThat(LeadershipTransfer.way(leadBy(member.id()), term))
                 .isEqualTo(LeadershipTransfer.Way.GOING);
         assertThat(LeadershipTransfer.way(leadBy(0), term)).isEqualTo(LeadershipTransfer.Way.GOING);
     }
 
     @Test
-    void it_has_come_back_where_the_member_leads_in_a_later_term() {
+    void returned_if_the_member_leads_in_a_later_term() {
         assertThat(LeadershipTransfer.way(leadBy(member.id()), term - 1))
                 .isEqualTo(LeadershipTransfer.Way.BACK);
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class MemberAlarmTest {
     @Test
-    void each_is_called_what_etcd_calls_it() {
+    void alarms_have_etcds_names() {
         assertThat(told(1)).isEqualTo(new MemberAlarm(7, "NOSPACE"));
         assertThat(told(2)).isEqualTo(new MemberAlarm(7, "CORRUPT"));
         assertThat(told(2).isCorrupt()).isTrue();

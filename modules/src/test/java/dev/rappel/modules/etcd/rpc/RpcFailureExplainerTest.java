@@ -29,7 +29,7 @@ final class RpcFailureExplainerTest {
     }
 
     @Test
-    void a_client_that_must_show_a_certificate_is_given_one_by_variables() {
+    void a_missing_client_certificate_points_to_its_variables() {
         assertThat(helpAfter("Received fatal alert: certificate_required"))
                 .contains("etcd_client_cert ", "etcd_client_key ");
         assertThat(helpAfter("PKIX path building failed")).contains("etcd_client_cacert");
@@ -37,7 +37,7 @@ final class RpcFailureExplainerTest {
 
     /** The member's complaint about the client's certificate is not about its own. */
     @Test
-    void a_client_whose_certificate_the_member_refuses_is_told_which_one_it_is() {
+    void a_rejected_client_certificate_is_named() {
         assertThat(helpAfter("(certificate_expired) Received fatal alert: certificate_expired"))
                 .startsWith("renew the file in etcd_client_cert");
         assertThat(helpAfter("(unknown_ca) Received fatal alert: unknown_ca"))
@@ -45,7 +45,7 @@ final class RpcFailureExplainerTest {
     }
 
     @Test
-    void a_user_that_etcd_asks_for_is_given_by_variables() {
+    void missing_credentials_point_to_their_variables() {
         assertThat(help(Status.INVALID_ARGUMENT.withDescription("etcdserver: user name is empty")))
                 .contains("etcd_auth_user", "etcd_auth_password");
     }

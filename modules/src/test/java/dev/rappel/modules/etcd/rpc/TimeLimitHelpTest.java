@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class TimeLimitHelpTest {
     @Test
-    void only_a_limit_that_was_reached_is_to_be_longer() {
+    void only_a_timeout_suggests_a_longer_limit() {
         Failure late = named(Status.DEADLINE_EXCEEDED);
         assertThat(late.why()).isEqualTo("timed out after 600s");
         assertThat(late.help()).endsWith("-e etcd_hash_timeout=1h");

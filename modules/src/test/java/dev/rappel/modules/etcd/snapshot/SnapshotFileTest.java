@@ -29,7 +29,7 @@ final class SnapshotFileTest {
     @TempDir Path folder;
 
     @Test
-    void a_whole_one_is_taken_with_its_hash() throws Exception {
+    void accepts_an_intact_snapshot() throws Exception {
         byte[] database = database(4, 4);
         SnapshotFile file = SnapshotFile.verified(write(signed(database)));
         assertThat(file.size()).isEqualTo(4 * PAGE + 32);
@@ -37,14 +37,14 @@ final class SnapshotFileTest {
     }
 
     @Test
-    void one_damaged_meta_page_is_borne() throws Exception {
+    void tolerates_one_corrupt_meta_page() throws Exception {
         byte[] database = database(4, 4);
         database[20] ^= 1;
         assertThat(SnapshotFile.verified(write(signed(database))).size()).isPositive();
     }
 
     @Test
-    void two_damaged_meta_pages_are_not() throws Exception {
+    void rejects_two_corrupt_meta_pages() throws Exception {
         byte[] database = database(4, 4);
         database[20] ^= 1;
         database[PAGE + 20] ^= 1;

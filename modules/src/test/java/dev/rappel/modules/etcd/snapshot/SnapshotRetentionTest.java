@@ -53,7 +53,7 @@ final class SnapshotRetentionTest {
     }
 
     @Test
-    void a_restored_cluster_makes_its_clients_read_anew_where_the_tool_can() {
+    void the_restore_command_bumps_the_revision_if_supported() {
         String bump = "--bump-revision 1000000000 --mark-compacted";
         assertThat(RestoreCommand.of("a.db", "3.7.1"))
                 .startsWith("etcdutl snapshot restore a.db ")

@@ -53,7 +53,7 @@ final class SpaceAlarmModuleTest {
     }
 
     @Test
-    void a_database_that_is_still_too_large_is_told_as_such() throws Exception {
+    void reports_a_database_that_is_still_too_large() throws Exception {
         Server server =
                 NettyServerBuilder.forAddress(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
