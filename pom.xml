@@ -46,6 +46,7 @@
     <conscrypt.version>2.10.0</conscrypt.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.82.0</grpc.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <jazzer.version>0.28.0</jazzer.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jline.version>4.5.0</jline.version>
@@ -214,6 +215,11 @@
         <groupId>com.github.spullara.mustache.java</groupId>
         <artifactId>compiler</artifactId>
         <version>${mustache.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.cel</groupId>

@@ -1,167 +1,123 @@
 package dev.rappel.engine.text;
 
-import java.util.ArrayDeque;
+import com.github.difflib.algorithm.Change;
+import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
- * The difference of two texts, line by line, in the unified form: {@code -} gone, {@code +} new,
- * with a few lines around each change. The shortest one by Myers' algorithm (An O(ND) Difference
- * Algorithm, 1986); texts that have very little in common are shown as one block.
+ * Formats a line diff in the unified format of diff(1). Inputs that have very little in common are
+ * shown as one replaced block.
  */
 public final class UnifiedDiff {
     private static final int CONTEXT = 3;
 
-    /** Above so many edits the shortest difference costs too much and helps nobody. */
-    private static final int MOST_EDITS = 600;
+    /** Beyond this many added and removed lines, a minimal diff is expensive and unreadable. */
+    private static final int MAX_EDITS = 600;
 
-    /** A line of the whole, with its mark. */
-    private record Marked(char mark, String text) {}
+    /** Replaces the old lines {@code [from, to)} with the new lines {@code [newFrom, newTo)}. */
+    private record Edit(int from, int to, int newFrom, int newTo) {}
+
+    private static final class TooManyComparisons extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 
     private UnifiedDiff() {}
 
-    /** Lines with their marks, hunks headed by {@code @@ -1,4 +1,5 @@}; empty for equal texts. */
+    /** Returns the hunks, each headed like {@code @@ -1,4 +1,5 @@}; empty for equal inputs. */
     public static List<String> of(String before, String after) {
-        if (before.equals(after)) {
-            return List.of();
+        List<String> a = before.lines().toList();
+        List<String> b = after.lines().toList();
+        List<Edit> edits = a.equals(b) ? List.of() : edits(a, b);
+        List<String> lines = new ArrayList<>();
+        for (int first = 0, end = 1; end <= edits.size(); end++) {
+            if (end == edits.size()
+                    || edits.get(end).from() - edits.get(end - 1).to() > 2 * CONTEXT) {
+                addHunk(a, b, edits.subList(first, end), lines);
+                first = end;
+            }
         }
-        List<String> lines = hunks(marked(lines(before), lines(after)));
-        if (!before.isEmpty()
-                && !after.isEmpty()
-                && before.endsWith("\n") != after.endsWith("\n")) {
+        if (!a.isEmpty() && !b.isEmpty() && before.endsWith("\n") != after.endsWith("\n")) {
             lines.add(
-                    after.endsWith("\n")
-                            ? "+ a line break at the end"
-                            : "- the line break at the end");
+                    after.endsWith("\n") ? "+ newline at end of file" : "- newline at end of file");
         }
         return lines;
     }
 
-    private static List<String> lines(String text) {
-        return text.isEmpty() ? List.of() : text.lines().toList();
-    }
-
-    private static List<Marked> marked(List<String> a, List<String> b) {
+    private static List<Edit> edits(List<String> a, List<String> b) {
+        int shorter = Math.min(a.size(), b.size());
         int head = 0;
-        while (head < a.size() && head < b.size() && a.get(head).equals(b.get(head))) {
+        while (head < shorter && a.get(head).equals(b.get(head))) {
             head++;
         }
         int tail = 0;
-        while (tail < a.size() - head
-                && tail < b.size() - head
+        while (tail < shorter - head
                 && a.get(a.size() - 1 - tail).equals(b.get(b.size() - 1 - tail))) {
             tail++;
         }
-        List<Marked> all = new ArrayList<>();
-        a.subList(0, head).forEach(l -> all.add(new Marked(' ', l)));
-        all.addAll(edits(a.subList(head, a.size() - tail), b.subList(head, b.size() - tail)));
-        a.subList(a.size() - tail, a.size()).forEach(l -> all.add(new Marked(' ', l)));
-        return all;
+        List<Edit> edits = new ArrayList<>();
+        int size = 0;
+        for (Change c : myers(a.subList(head, a.size() - tail), b.subList(head, b.size() - tail))) {
+            size += c.endOriginal - c.startOriginal + c.endRevised - c.startRevised;
+            // Merge adjacent changes, so that removed lines precede added ones.
+            boolean adjacent = !edits.isEmpty() && edits.getLast().to() == head + c.startOriginal;
+            int newFrom = adjacent ? edits.getLast().newFrom() : head + c.startRevised;
+            int from = adjacent ? edits.removeLast().from() : head + c.startOriginal;
+            edits.add(new Edit(from, head + c.endOriginal, newFrom, head + c.endRevised));
+        }
+        return size == 0 || size > MAX_EDITS
+                ? List.of(new Edit(head, a.size() - tail, head, b.size() - tail))
+                : edits;
     }
 
-    private static List<Marked> edits(List<String> a, List<String> b) {
-        int most = Math.min(MOST_EDITS, a.size() + b.size());
-        int[] furthest = new int[2 * most + 3];
-        int zero = most + 1;
-        List<int[]> trace = new ArrayList<>();
-        for (int d = 0; d <= most; d++) {
-            trace.add(furthest.clone());
-            for (int k = -d; k <= d; k += 2) {
-                boolean down =
-                        k == -d || (k != d && furthest[zero + k - 1] < furthest[zero + k + 1]);
-                int x = down ? furthest[zero + k + 1] : furthest[zero + k - 1] + 1;
-                while (x < a.size()
-                        && x - k >= 0
-                        && x - k < b.size()
-                        && a.get(x).equals(b.get(x - k))) {
-                    x++;
-                }
-                furthest[zero + k] = x;
-                if (x >= a.size() && x - k >= b.size()) {
-                    return backwards(a, b, trace, d, zero);
-                }
-            }
+    /**
+     * Returns the minimal changes, or none if they are too expensive to find. The library takes
+     * quadratic time on unrelated inputs and has no limit, so comparisons are counted.
+     */
+    private static List<Change> myers(List<String> a, List<String> b) {
+        if (Math.abs(a.size() - b.size()) > MAX_EDITS) {
+            return List.of();
         }
-        List<Marked> block = new ArrayList<>();
-        a.forEach(l -> block.add(new Marked('-', l)));
-        b.forEach(l -> block.add(new Marked('+', l)));
-        return block;
+        long[] budget = {10L * MAX_EDITS * MAX_EDITS + 20L * (a.size() + b.size())};
+        BiPredicate<String, String> equal =
+                (x, y) -> {
+                    if (--budget[0] < 0) {
+                        throw new TooManyComparisons();
+                    }
+                    return x.equals(y);
+                };
+        try {
+            return new MyersDiffWithLinearSpace<>(equal).computeDiff(a, b, null);
+        } catch (TooManyComparisons e) {
+            return List.of();
+        }
     }
 
-    private static List<Marked> backwards(
-            List<String> a, List<String> b, List<int[]> trace, int edits, int zero) {
-        Deque<Marked> path = new ArrayDeque<>();
-        int x = a.size();
-        int y = b.size();
-        for (int d = edits; d > 0; d--) {
-            int[] furthest = trace.get(d);
-            int k = x - y;
-            boolean down = k == -d || (k != d && furthest[zero + k - 1] < furthest[zero + k + 1]);
-            int before = down ? k + 1 : k - 1;
-            int fromX = furthest[zero + before];
-            int fromY = fromX - before;
-            while (x > fromX && y > fromY) {
-                path.push(new Marked(' ', a.get(x - 1)));
-                x--;
-                y--;
-            }
-            if (down) {
-                path.push(new Marked('+', b.get(y - 1)));
-            } else {
-                path.push(new Marked('-', a.get(x - 1)));
-            }
-            x = fromX;
-            y = fromY;
+    private static void addHunk(
+            List<String> a, List<String> b, List<Edit> edits, List<String> lines) {
+        Edit first = edits.getFirst();
+        Edit last = edits.getLast();
+        int lead = Math.min(CONTEXT, first.from());
+        int trail = Math.min(CONTEXT, a.size() - last.to());
+        int next = first.from() - lead;
+        lines.add(
+                "@@ -"
+                        + range(next, last.to() + trail)
+                        + " +"
+                        + range(first.newFrom() - lead, last.newTo() + trail)
+                        + " @@");
+        for (Edit edit : edits) {
+            a.subList(next, edit.from()).forEach(line -> lines.add(" " + line));
+            a.subList(edit.from(), edit.to()).forEach(line -> lines.add("-" + line));
+            b.subList(edit.newFrom(), edit.newTo()).forEach(line -> lines.add("+" + line));
+            next = edit.to();
         }
-        while (x > 0) {
-            path.push(new Marked(' ', a.get(x - 1)));
-            x--;
-        }
-        return List.copyOf(path);
+        a.subList(next, next + trail).forEach(line -> lines.add(" " + line));
     }
 
-    private static List<String> hunks(List<Marked> all) {
-        boolean[] shown = new boolean[all.size()];
-        for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).mark() != ' ') {
-                Arrays.fill(
-                        shown,
-                        Math.max(0, i - CONTEXT),
-                        Math.min(all.size(), i + CONTEXT + 1),
-                        true);
-            }
-        }
-        List<String> lines = new ArrayList<>();
-        int old = 1;
-        int now = 1;
-        for (int i = 0; i < all.size(); i++) {
-            if (shown[i] && (i == 0 || !shown[i - 1])) {
-                lines.add(head(all, shown, i, old, now));
-            }
-            Marked line = all.get(i);
-            if (shown[i]) {
-                lines.add(line.mark() + line.text());
-            }
-            old += line.mark() == '+' ? 0 : 1;
-            now += line.mark() == '-' ? 0 : 1;
-        }
-        return lines;
-    }
-
-    private static String head(List<Marked> all, boolean[] shown, int start, int old, int now) {
-        int gone = 0;
-        int there = 0;
-        for (int i = start; i < all.size() && shown[i]; i++) {
-            gone += all.get(i).mark() == '+' ? 0 : 1;
-            there += all.get(i).mark() == '-' ? 0 : 1;
-        }
-        return "@@ -" + range(old, gone) + " +" + range(now, there) + " @@";
-    }
-
-    /** The range as diff(1) writes it: for one without lines, the line before it. */
-    private static String range(int start, int length) {
-        return (length == 0 ? start - 1 : start) + (length == 1 ? "" : "," + length);
+    /** Formats a range as diff(1) does; an empty range names the line before it. */
+    private static String range(int from, int to) {
+        return (from == to ? from : from + 1) + (to - from == 1 ? "" : "," + (to - from));
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class UnifiedDiffTest {
     private static String text(List<String> lines) {
@@ -46,8 +48,8 @@ final class UnifiedDiffTest {
     }
 
     @Test
-    void a_missing_last_line_break_is_told() {
-        assertThat(UnifiedDiff.of("a", "a\n")).containsExactly("+ a line break at the end");
+    void an_added_final_newline_is_reported() {
+        assertThat(UnifiedDiff.of("a", "a\n")).containsExactly("+ newline at end of file");
     }
 
     @Test
@@ -59,6 +61,14 @@ final class UnifiedDiffTest {
             after.add("new " + i);
         }
         assertThat(UnifiedDiff.of(text(before), text(after))).hasSize(4001);
+    }
+
+    @Test
+    @Timeout(20)
+    void large_unrelated_inputs_take_bounded_time() {
+        String before = text(IntStream.range(0, 200_000).mapToObj(i -> "old " + i).toList());
+        assertThat(UnifiedDiff.of(before, before.replace("old", "new"))).hasSize(400_001);
+        assertThat(UnifiedDiff.of(before, "new\n")).hasSize(200_002);
     }
 
     /** Both texts can be read back from the whole difference of short random ones. */
