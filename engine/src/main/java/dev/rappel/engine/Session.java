@@ -17,17 +17,17 @@ import dev.rappel.engine.text.Failure;
 import java.util.List;
 
 /**
- * The entry point of the engine: plans playbooks on hosts, and runs plans.
+ * The entry point of the engine: plans playbooks and runs plans.
  *
- * @param calls turns the playbooks' tasks into calls of modules
- * @param forks how many hosts are asked at the same time
+ * @param calls resolves tasks to module calls
+ * @param forks the maximum number of hosts queried concurrently
  */
 public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int forks) {
     /**
      * The plans of all plays.
      *
-     * @param values what is known on each host once they are made
-     * @param speaks whether a run has something to say although nothing is changed
+     * @param values the values known on each host after planning
+     * @param speaks whether a run would print messages even if it changes nothing
      */
     public record Planned(List<PlayPlan> plays, LearnedValues values, boolean speaks) {
         public Planned {
@@ -35,7 +35,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         }
     }
 
-    /** Looks at the hosts, in the order in which a run would go through them now. */
+    /** Plans the playbooks, observing the hosts in the order that a run would use now. */
     public Planned plan(List<Playbook> playbooks) throws Failure, InterruptedException {
         return plan(playbooks, new StrategyHostSorter(inventory));
     }
@@ -46,7 +46,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
     }
 
     /**
-     * @param unreachable the hosts that were left out of the plays because they cannot be reached
+     * @param unreachable the hosts excluded from the plays because they are unreachable
      */
     public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable)
             throws Failure, InterruptedException {
@@ -56,9 +56,9 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
     }
 
     /**
-     * One run, which has not begun.
+     * Creates a run without starting it.
      *
-     * @param journal a new one, which stays open
+     * @param journal a new journal; the run does not close it
      */
     public PlanRunner runner(Journal journal, EventListener listener, RunSettings settings) {
         return new PlanRunner(inventory, calls, hosts, journal, listener, settings);

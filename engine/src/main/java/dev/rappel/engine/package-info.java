@@ -1,6 +1,4 @@
-/**
- * The engine, whose rooms are the packages below; {@link dev.rappel.engine.Session} is its door.
- */
+/** The playbook engine. {@link dev.rappel.engine.Session} is its entry point. */
 @NullMarked
 package dev.rappel.engine;
 

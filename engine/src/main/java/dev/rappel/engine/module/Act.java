@@ -9,19 +9,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * One thing that a change does to a host: pure data, so that a plan can show and save it, and a
- * journal can keep it before it is begun.
+ * One action that a change performs on a host. It is pure data, so that a plan can show and save it
+ * and the journal can record it before it starts.
  *
- * @param kind what it does to the user's things, for the plan's symbol
- * @param subject the thing, such as a path or a unit
- * @param place where a path is without the links on the way to it; all else is its own place
- * @param description in few words, such as {@code 0644 → 0600}; several things in a line each
- * @param difference the text before and after, where a user wants to see it line by line
- * @param disrupts whether clients of the host can notice; guards are asked right before. What it
- *     interrupts is declared by {@link Disruption} effects
- * @param steps what is done, in this order; where it disrupts, the first one is the script that
- *     interrupts, and {@link Module#act} runs it as it stands here
- * @param effects what the steps do, for the predictions of later tasks
+ * @param kind the kind of action, which selects the symbol in the plan
+ * @param subject what it acts on, such as a path or a unit
+ * @param place the subject with symlinks resolved if it is a path; otherwise the subject
+ * @param description a brief description such as {@code 0644 → 0600}, one line per aspect
+ * @param difference the content before and after, if a diff should be shown
+ * @param disrupts whether clients of the host can notice it, in which case guards are checked
+ *     immediately before. {@link Disruption} effects declare what it interrupts
+ * @param steps the steps, in order. If the act disrupts, the first is the disrupting script, which
+ *     {@link Module#act} must run unmodified
+ * @param effects what the steps do, used to predict the state for later tasks
  */
 public record Act(
         Kind kind,
@@ -38,7 +38,7 @@ public record Act(
         effects = List.copyOf(effects);
     }
 
-    /** One whose subject is not known to be behind a link. */
+    /** Creates an act without effects whose subject needs no symlink resolution. */
     public Act(
             Kind kind,
             String subject,
@@ -49,22 +49,22 @@ public record Act(
         this(kind, subject, subject, description, difference, disrupts, steps, List.of());
     }
 
-    /** An act that no client of the host notices, without a text to compare. */
+    /** Creates a non-disruptive act without a diff. */
     public static Act quiet(Kind kind, String subject, String description, Step... steps) {
         return new Act(kind, subject, description, Optional.empty(), false, List.of(steps));
     }
 
-    /** The act in one line. */
+    /** Returns a one-line description. */
     public String line() {
         return (subject + "  " + description.replace('\n', ' ')).strip();
     }
 
-    /** The same, with its subject found at a place. */
-    public Act at(String found) {
-        return new Act(kind, subject, found, description, difference, disrupts, steps, effects);
+    /** Returns a copy with the given resolved path. */
+    public Act at(String resolved) {
+        return new Act(kind, subject, resolved, description, difference, disrupts, steps, effects);
     }
 
-    /** The same, with these effects. */
+    /** Returns a copy with its effects replaced. */
     public Act having(List<? extends Effect> known) {
         return new Act(
                 kind, subject, place, description, difference, disrupts, steps, List.copyOf(known));
@@ -95,7 +95,7 @@ public record Act(
         return details;
     }
 
-    /** Whether it is needed wherever a role is; see {@link Approval#FOLLOWS_ROLE}. */
+    /** Whether it applies to whichever host holds a role; see {@link Approval#FOLLOWS_ROLE}. */
     public boolean followsRole() {
         return effects.contains(Approval.FOLLOWS_ROLE);
     }
@@ -105,7 +105,7 @@ public record Act(
         return effects(ServiceStart.class).findAny().isPresent();
     }
 
-    /** Its effects of one type, in their order. */
+    /** Returns its effects of the given type, in order. */
     public <E extends Effect> Stream<E> effects(Class<E> type) {
         return effects.stream().filter(type::isInstance).map(type::cast);
     }
@@ -115,19 +115,19 @@ public record Act(
         CREATE,
         CHANGE,
         REMOVE,
-        /** Service is interrupted. */
+        /** Interrupts a service. */
         INTERRUPT,
-        /** Nothing is changed: something is proved, or waited for. */
+        /** Verifies or waits for something without changing anything. */
         CHECK,
-        /** Nothing is changed, and a person must answer before it goes on. */
+        /** Prompts the operator without changing anything. */
         ASK;
 
-        /** Whether anything is another one afterwards. */
+        /** Whether this kind of act modifies the host. */
         public boolean changes() {
             return this != CHECK && this != ASK;
         }
     }
 
-    /** A text before and after, each a text or a secret that holds one. */
+    /** The content before and after; each is a string or a secret string. */
     public record Difference(Value before, Value after) {}
 }

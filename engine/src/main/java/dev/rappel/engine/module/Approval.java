@@ -1,10 +1,10 @@
 package dev.rappel.engine.module;
 
-/** Declares that the approval of an act covers more than exactly that act on exactly that host. */
+/** Widens the approval of an act beyond that exact act on that exact host. */
 public enum Approval implements Effect {
     /**
-     * The act is needed wherever a role is at that moment, as a leadership transfer is. It is
-     * approved on every host that the play changes.
+     * The act applies to whichever host holds a role at the time, as a leadership transfer does. It
+     * is approved on every host that the play changes.
      */
     FOLLOWS_ROLE,
     /**

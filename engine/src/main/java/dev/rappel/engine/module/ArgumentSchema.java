@@ -10,16 +10,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schema of a module's arguments, from their record: read when it is first needed, because a
- * command knows all modules and uses a few. Safe for many threads.
+ * The schema of a module's arguments, derived from their record. It is built lazily, because a
+ * command loads all modules but uses few. Thread-safe.
  */
 public final class ArgumentSchema<A extends Record> {
     /**
-     * @param schema how the arguments become a record
+     * @param schema decodes the arguments into the record
      * @param arguments in the order of the record's components
-     * @param anyName the component that takes arguments of any other name
-     * @param freeForm the argument that may stand right after the module's name
-     * @param choices arguments that exclude each other
+     * @param anyName the component that collects undeclared arguments
+     * @param freeForm the argument that may directly follow the module name
+     * @param choices groups of mutually exclusive arguments
      */
     record Parts<A extends Record>(
             RecordSchema<A> schema,
@@ -43,7 +43,7 @@ public final class ArgumentSchema<A extends Record> {
     Parts<A> parts() {
         Parts<A> known = parts;
         if (known == null) {
-            // Two threads that come at the same time read the same.
+            // A benign race: concurrent threads compute equal results.
             known = read();
             parts = known;
         }

@@ -1,15 +1,15 @@
 package dev.rappel.engine.module;
 
-/** The way in which the engine reads an argument's text, before the module sees it. */
+/** How the engine interprets an argument before passing it to the module. */
 public enum ArgumentTextKind {
-    /** A value; text in it may be a template. The usual case. */
+    /** A value whose strings may be templates. The default. */
     VALUE,
-    /** A CEL expression that is true or false; compiled at load, judged for each host. */
+    /** A boolean CEL expression; compiled at load time and evaluated for each host. */
     CONDITION,
-    /** A CEL expression of any type; compiled at load, evaluated for each host. */
+    /** A CEL expression of any type; compiled at load time and evaluated for each host. */
     EXPRESSION,
-    /** The path of a local file, looked for beside the file that names it. */
+    /** The path of a local file, resolved relative to the file that refers to it. */
     FILE,
-    /** The path of a local file whose text is a template; compiled at load. */
+    /** The path of a local template file; compiled at load time. */
     TEMPLATE
 }

@@ -2,33 +2,33 @@ package dev.rappel.engine.module;
 
 import dev.rappel.engine.value.Value;
 
-/** Something that goes on beside the tasks of a run until its end, such as a prober. */
+/** A task that runs in the background until the run ends, such as an availability probe. */
 public interface BackgroundTask {
     /**
-     * Says what the run does from now on.
+     * Notifies the task of the run's current activity.
      *
-     * @param host the host that is worked on; empty for several at once
-     * @param task the task's title
-     * @param module what the task uses
-     * @param rolling whether hosts go one batch after the other
+     * @param host the current host; empty if several are processed at once
+     * @param task the current task's title
+     * @param module the current task's module
+     * @param rolling whether the hosts are processed in batches
      */
     void phase(String host, String task, String module, boolean rolling);
 
-    /** Its present state, in one short line. */
+    /** Returns a short status line. */
     String line();
 
     /**
-     * Its figures since the last time, asked once a second: numbers to be drawn over time, and
-     * texts, such as who leads, whose changes are marked. Names say the unit, as {@code
-     * latency_ms}. Empty for a task that measures nothing.
+     * Returns the metrics since the previous call; called once per second. Numbers are charted over
+     * time, and changes in strings, such as the leader, are marked. Names include the unit, as in
+     * {@code latency_ms}. Empty for a task that measures nothing.
      */
     default Value.Fields sample() {
         return ModuleCall.nothing();
     }
 
-    /** Ends it, within seconds; what it saw, for the journal. */
+    /** Stops the task within seconds and returns its results for the journal. */
     Value.Fields end();
 
-    /** Its findings in lines for people; asked for after {@link #end}. */
+    /** Returns a human-readable summary. Called after {@link #end}. */
     java.util.List<String> summary();
 }

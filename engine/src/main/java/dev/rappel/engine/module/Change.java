@@ -4,57 +4,56 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The difference between a host's state and the wanted one, and the acts that close it.
+ * The difference between a host's current and desired state, and the acts that reconcile them.
  *
  * @param <S> the module's state
  */
 public sealed interface Change<S> {
-    /** Nothing to do. */
+    /** The host is already in the desired state. */
     record None<S>() implements Change<S> {}
 
     /**
-     * Something to do.
+     * The host must be changed.
      *
-     * @param acts what to do, in this order
-     * @param promised the state afterwards, as far as it can be told now; later tasks are planned
-     *     against it
-     * @param unknown the fields of {@code promised} that nobody can know before it is done; the
-     *     plan shows them as such
+     * @param acts the acts, in order
+     * @param promised the predicted state afterwards, against which later tasks are planned
+     * @param unknown the fields of {@code promised} that are known only after the change; the plan
+     *     marks them
      */
     record Some<S>(List<Act> acts, S promised, Set<String> unknown) implements Change<S> {
         public Some {
             acts = List.copyOf(acts);
             unknown = Set.copyOf(unknown);
             if (acts.isEmpty()) {
-                throw new IllegalArgumentException("a change without acts is None");
+                throw new IllegalArgumentException("a change without acts must be Change.None");
             }
         }
     }
 
     /**
-     * The wanted state must not or cannot be reached from here.
+     * The desired state must not or cannot be reached from the current state.
      *
-     * @param lifted what earlier tasks, once they have run, may take the reason away with; a plan
-     *     does not hold it against a task where that comes before
+     * @param lifted which earlier changes could remove the blocker; if one precedes the task, the
+     *     plan does not report it as blocked
      */
     record Blocked<S>(String why, String help, Lifted lifted) implements Change<S> {
-        /** Blocked whatever happens before. */
+        /** Creates a blocker that no earlier task can remove. */
         public Blocked(String why, String help) {
             this(why, help, Lifted.NEVER);
         }
     }
 
-    /** Changes that may take away the reason why something cannot be done. */
+    /** The kinds of earlier changes that can remove a blocker. */
     enum Lifted {
         NEVER,
         /**
-         * Only what nobody can foresee, such as a program of the user's: what acts are known to do
-         * is in the predicted state already.
+         * Only unpredictable changes, such as a user's command. The known effects of acts are
+         * already in the predicted state.
          */
         BY_PROGRAMS,
         /**
-         * Only what earlier tasks tell: the reason is in what the task is made of, which comes out
-         * as it is where none of that is theirs.
+         * Only results of earlier tasks. The blocker comes from the task's inputs, which are final
+         * unless they use such a result.
          */
         BY_RESULTS,
         /** Any change. */

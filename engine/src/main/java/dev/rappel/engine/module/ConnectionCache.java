@@ -12,12 +12,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Things that work through the connection to a host and are worth keeping as long as it lives, such
- * as a connection to a service there that takes long to open. A module may find nothing kept at any
- * time, and makes it anew. Safe for many threads.
+ * Caches objects that depend on the connection to a host and are expensive to create, such as
+ * service clients. Entries may be evicted at any time and are then recreated. Thread-safe.
  */
 public final class ConnectionCache implements AutoCloseable {
-    /** Makes what is not kept yet. */
+    /** Creates a missing entry. */
     @FunctionalInterface
     public interface Making<T extends AutoCloseable> {
         T make() throws Failure, InterruptedException;
@@ -25,83 +24,81 @@ public final class ConnectionCache implements AutoCloseable {
 
     private record Thing(Object of, AutoCloseable thing) {}
 
-    /**
-     * The slot for the thing of one name. Whoever makes it has the lock; to take it away needs
-     * none.
-     */
+    /** The slot for one name. Creating its entry requires the lock; evicting it does not. */
     private static final class Place {
         private final ReentrantLock making = new ReentrantLock();
         private final AtomicReference<@Nullable Thing> thing = new AtomicReference<>();
     }
 
-    private final Map<Object, Place> places = new ConcurrentHashMap<>();
+    private final Map<Object, Place> slots = new ConcurrentHashMap<>();
 
     /**
-     * The thing of this name; made when there is none, or when the one there was made of something
-     * else or works no longer, which ends it.
+     * Returns the object cached under a name. If it is missing, was created from different inputs
+     * or is no longer usable, the old one is closed and a new one is created.
      *
-     * @param of what it is made of: as long as this is equal, it is still the right one
-     * @param works whether it is still of use; asked each time, so without a round trip
+     * @param of the inputs from which the object is created, compared with {@code equals}
+     * @param isUsable whether the object is still usable; called on every lookup, so it must not
+     *     make a round trip
      */
     public <T extends AutoCloseable> T get(
-            Object name, Object of, Class<T> type, Predicate<T> works, Making<T> making)
+            Object name, Object of, Class<T> type, Predicate<T> isUsable, Making<T> factory)
             throws Failure, InterruptedException {
-        Place place = places.computeIfAbsent(name, _ -> new Place());
-        place.making.lockInterruptibly();
+        Place slot = slots.computeIfAbsent(name, _ -> new Place());
+        slot.making.lockInterruptibly();
         try {
-            Thing there = place.thing.get();
-            if (there != null && there.of().equals(of)) {
-                T thing = type.cast(there.thing());
-                if (works.test(thing)) {
+            Thing cached = slot.thing.get();
+            if (cached != null && cached.of().equals(of)) {
+                T thing = type.cast(cached.thing());
+                if (isUsable.test(thing)) {
                     return thing;
                 }
             }
-            if (there != null && place.thing.compareAndSet(there, null)) {
-                end(there);
+            if (cached != null && slot.thing.compareAndSet(cached, null)) {
+                closeQuietly(cached);
             }
-            T made = making.make();
-            place.thing.set(new Thing(of, made));
+            T made = factory.make();
+            slot.thing.set(new Thing(of, made));
             return made;
         } finally {
-            place.making.unlock();
+            slot.making.unlock();
         }
     }
 
-    /** The thing of this name as it is kept now, whatever it was made of; nothing is made. */
+    /** Returns the object cached under a name, whatever its inputs, without creating one. */
     public <T extends AutoCloseable> Optional<T> find(Object name, Class<T> type) {
-        return Optional.ofNullable(places.get(name))
-                .flatMap(place -> Optional.ofNullable(place.thing.get()))
+        return Optional.ofNullable(slots.get(name))
+                .flatMap(slot -> Optional.ofNullable(slot.thing.get()))
                 .map(thing -> type.cast(thing.thing()));
     }
 
-    /** Ends all of them; what is asked for later is made anew. */
+    /** Closes all entries. Later lookups create new ones. */
     @Override
     public void close() {
         release().run();
     }
 
     /**
-     * Takes all of them out of use at once, without waiting for one that is being made: that may
-     * need what the caller holds.
+     * Evicts all entries immediately. It does not wait for one that is being created, because that
+     * may need a lock that the caller holds.
      *
-     * @return ends them, which may take a while
+     * @return an action that closes the evicted entries, which may be slow
      */
     public Runnable release() {
-        List<Thing> gone = new ArrayList<>();
-        for (Place place : places.values()) {
-            Thing thing = place.thing.getAndSet(null);
+        List<Thing> evicted = new ArrayList<>();
+        for (Place slot : slots.values()) {
+            Thing thing = slot.thing.getAndSet(null);
             if (thing != null) {
-                gone.add(thing);
+                evicted.add(thing);
             }
         }
-        return () -> gone.forEach(ConnectionCache::end);
+        return () -> evicted.forEach(ConnectionCache::closeQuietly);
     }
 
-    private static void end(Thing thing) {
+    private static void closeQuietly(Thing thing) {
         try {
             thing.thing().close();
         } catch (Exception alreadyGone) {
-            // It ends with the connection that it went through.
+            // It is released with the underlying connection anyway.
         }
     }
 }

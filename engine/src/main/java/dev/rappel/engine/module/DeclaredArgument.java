@@ -4,17 +4,17 @@ import dev.rappel.engine.value.ValueType;
 import java.util.Optional;
 
 /**
- * One argument of a module: what messages, checks, the reference and the JSON Schema know of it.
+ * The declaration of a module argument, used for messages, validation, the reference and the JSON
+ * Schema.
  *
- * @param name as users write it, in snake_case
- * @param type what its value must be
- * @param meaning what the engine takes it for
- * @param required whether every task must give it
- * @param byDefault the value it has when it is not given, as a user would write it
- * @param doc one or two sentences, with the unit where there is one
- * @param example a value as a user would write it
- * @param variable the variable that gives the value where a task does not, and the variable is
- *     defined
+ * @param name the name in playbooks, in snake_case
+ * @param type the type of its value
+ * @param meaning how the engine interprets it
+ * @param required whether every task must set it
+ * @param byDefault the default value, in playbook syntax
+ * @param doc one or two sentences, including the unit if any
+ * @param example an example value, in playbook syntax
+ * @param variable a variable that, if defined, supplies the value when the task omits it
  */
 public record DeclaredArgument(
         String name,

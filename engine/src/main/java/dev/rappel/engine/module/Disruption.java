@@ -15,7 +15,7 @@ public record Disruption(Target target, Extent extent) implements Effect {
      */
     public record Unit(String name) implements Target {}
 
-    /** A container that a kubelet or another container runtime runs. */
+    /** A container managed by a kubelet or another container runtime. */
     public record Container(String name) implements Target {}
 
     /** The whole host. */
@@ -23,15 +23,15 @@ public record Disruption(Target target, Extent extent) implements Effect {
 
     /** How long the target is down. */
     public enum Extent {
-        /** It runs again when the act ends, as after a restart or a reboot. */
+        /** It is running again when the act finishes, as after a restart or a reboot. */
         TEMPORARY,
         /** It stays down until a later act starts it. */
         LASTING,
-        /** Temporary or lasting; only the host can tell afterwards, as after a user's command. */
+        /** Temporary or lasting; this can only be observed afterwards, as with a user's command. */
         UNKNOWN,
         /**
-         * The act exists to take the whole service down, as a restore does. Service guards are not
-         * asked: the module's own guard must justify the outage.
+         * The act deliberately takes the whole service down, as a restore does. Service guards are
+         * skipped, so the module's own guard must justify the outage.
          */
         OUTAGE
     }

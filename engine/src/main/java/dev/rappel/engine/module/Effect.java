@@ -3,10 +3,11 @@ package dev.rappel.engine.module;
 import java.util.Map;
 
 /**
- * The effect of an act, as data of its module. The predictions of later tasks are made of it, and
- * never of the words that a plan shows or of the script that does it.
+ * A typed description of what an act does, defined by its module. Predictions for later tasks are
+ * based on effects, never on an act's description or script.
  *
- * <p>It lives as long as the plan is made or run; only its {@link #details} are saved.
+ * <p>Effects exist only in memory during planning and running; only their {@link #details} are
+ * saved.
  */
 public interface Effect {
     /**

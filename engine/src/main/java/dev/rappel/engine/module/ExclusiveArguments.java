@@ -2,7 +2,7 @@ package dev.rappel.engine.module;
 
 import java.util.List;
 
-/** Arguments of which a task gives at most one or, where {@code required}, exactly one. */
+/** Mutually exclusive arguments: a task sets at most one, or exactly one if {@code required}. */
 public record ExclusiveArguments(List<String> names, boolean required) {
     public ExclusiveArguments {
         names = List.copyOf(names);

@@ -6,34 +6,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One question for the files that several scripts are about to look at. Each process that a script
- * starts takes a host a millisecond or two, and the scripts of a plan would start two for every
- * file.
+ * Queries the status of the files of several scripts with one command. Each process costs the host
+ * 1 to 2 ms, and a plan's scripts would otherwise start two per file.
  *
- * <p>The answer is in a shell variable while they run. A script that reads it names it, and has the
- * path of its file as its first parameter. Each file stands there in a line {@code PATH
- * UID:GID:MODE:SIZE:USER:GROUP}, the mode in hexadecimal, a link as such; a small one also as
- * {@code sha256sum} prints it. What is missing there is to be asked for.
+ * <p>The result is stored in a shell variable while the scripts run. A script opts in by referring
+ * to the variable and taking its file's path as the first parameter. Each file has a line {@code
+ * PATH UID:GID:MODE:SIZE:USER:GROUP}, with the mode in hex and symlinks not followed; small files
+ * also have a {@code sha256sum} line. Scripts must query anything missing themselves.
  */
 public final class FileStatusBatch {
     public static final String VARIABLE = "rappel_files";
 
     /**
-     * Paths that stand in the answer as they are. What the kernel makes up is left to whoever wants
-     * to read it: that may wait for something to happen.
+     * Paths that need no escaping in the output. Kernel pseudo-files are excluded, because reading
+     * them can block.
      */
     private static final Pattern PATH =
             Pattern.compile("(?!/(?:proc|sys|dev)/)/[A-Za-z0-9/._+-]{1,1000}");
 
-    /** Well below what a program takes as arguments. */
-    private static final int MOST = 500;
+    /** Keeps the command well below the argument length limit. */
+    private static final int MAX_FILES = 500;
 
-    /** For larger files a process of their own does not matter. */
-    private static final int SMALL = 65536;
+    /** For larger files, the cost of a separate process is negligible. */
+    private static final int MAX_HASHED_BYTES = 65536;
 
     private FileStatusBatch() {}
 
-    /** Shell code that sets the variable; empty where there is nothing to gain. */
+    /** Returns shell code that sets the variable, or "" if batching gains nothing. */
     public static String ask(List<Script> scripts) {
         List<String> paths =
                 scripts.stream()
@@ -45,7 +44,7 @@ public final class FileStatusBatch {
                                         : Stream.of())
                         .filter(path -> PATH.matcher(path).matches())
                         .distinct()
-                        .limit(MOST)
+                        .limit(MAX_FILES)
                         .toList();
         return paths.size() < 2
                 ? ""
@@ -66,6 +65,6 @@ public final class FileStatusBatch {
                 )
                 "
                 """
-                        .formatted(VARIABLE, String.join(" ", paths), SMALL);
+                        .formatted(VARIABLE, String.join(" ", paths), MAX_HASHED_BYTES);
     }
 }

@@ -13,6 +13,6 @@ public interface GuardSettings {
      */
     <R extends Record> R fromVariables(Class<R> type, String host) throws Failure;
 
-    /** The arguments that the disrupting task has on a host; empty outside of a task. */
+    /** Returns the arguments of the disrupting task on a host; empty outside a task. */
     Optional<Record> taskArguments(String host);
 }

@@ -4,7 +4,7 @@ import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/** A guard's decision about a disruption, with the values that it saw. */
+/** A guard's decision about a disruption, with the values that it observed. */
 public sealed interface GuardVerdict {
     /** Allows a disruption whatever happens on other hosts. */
     Allowed UNCONDITIONAL = new Allowed(ModuleCall.nothing(), false, List.of());
@@ -13,7 +13,8 @@ public sealed interface GuardVerdict {
     Value.Fields seen();
 
     /**
-     * Allows the disruption now; a moment later the guard must be asked again.
+     * Allows the disruption now. The verdict expires quickly, after which the guard must be checked
+     * again.
      *
      * @param exclusive whether the verdict holds only while no peer is interrupted
      * @param warnings what the operator should know about the disruption
@@ -31,10 +32,10 @@ public sealed interface GuardVerdict {
     }
 
     /**
-     * Forbids the disruption.
+     * Denies the disruption.
      *
-     * @param remedy an act that removes the reason, after which the guard is asked again; clients
-     *     do not notice it, and it is never rolled back
+     * @param remedy an act that removes the cause, after which the guard is checked again; it is
+     *     non-disruptive and never rolled back
      */
     record Denied(Reason reason, String why, String help, Value.Fields seen, Optional<Act> remedy)
             implements GuardVerdict {

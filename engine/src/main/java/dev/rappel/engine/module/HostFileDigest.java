@@ -1,28 +1,29 @@
 package dev.rappel.engine.module;
 
 /**
- * The SHA-256 of files on a host, for scripts. What a large file was found to hold is noted there,
- * by root, until the host boots again: whoever deploys gigabytes looks at each file before its
- * change, after it, and with every plan to come.
+ * Shell functions that compute the SHA-256 of files on a host. Root caches the hashes of large
+ * files on the host until the next boot, because each file is checked before and after its change
+ * and in every later plan.
  *
- * <p>A note counts as long as the file is the same inode with the same size and times. Its time of
- * change is the kernel's own: nobody can set it back.
+ * <p>A cache entry is valid while the file's inode, size and timestamps are unchanged. The ctime is
+ * set by the kernel and cannot be forged.
  */
 public final class HostFileDigest {
-    /** The folder of the notes, each below the path of its file. */
+    /** The cache directory, which mirrors the paths of the hashed files. */
     public static final String NOTES = "/run/rappel/sums";
 
     private HostFileDigest() {}
 
     /**
-     * Shell functions. {@code digest FILE SIZE} sets {@code h} to what the file holds; it fails,
-     * with the reason in {@code h}, where that cannot be read. {@code placed FILE STAMP SUM} notes
-     * what has just been put in place, where nothing but its name and rights is different since
-     * {@code stamp} told {@code STAMP} of it.
+     * {@code digest FILE SIZE} sets {@code h} to the file's hash, or fails with the error in {@code
+     * h}. {@code placed FILE STAMP SUM} caches the hash of a newly installed file, provided that
+     * only its name and permissions have changed since {@code stamp} printed {@code STAMP}.
      */
-    // Of the times, uutils' stat has nanoseconds only in the readable form (%y, %z), as GNU's has.
-    // An openssl uses the processor's own instructions, which what else works on the host will
-    // notice; for a small file it only starts more slowly.
+    // uutils' stat prints nanoseconds only in the human-readable formats (%y, %z), which GNU's
+    // supports
+    // too. openssl uses the CPU's SHA instructions, which reduces the load on the host, but starts
+    // too
+    // slowly for small files.
     public static final String SCRIPT =
             "sums="
                     + NOTES

@@ -4,65 +4,64 @@ import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
 
-/** The hosts that can be worked on. Safe for many threads. */
+/** Provides access to the hosts of a run. Thread-safe. */
 public interface Hosts {
     /**
-     * A host, with some user's rights; connects where that was not done yet, and again, once, where
-     * a connection broke since it was last used. What was still running of a script when its
-     * connection broke has been ended, whole, before this returns.
+     * Returns access to a host as the given user, connecting if necessary and reconnecting once
+     * after a lost connection. Any script that was running when the connection was lost is killed,
+     * with its children, before this returns.
      *
-     * @param host its name in the inventory
-     * @throws Failure of kind UNREACHABLE when it cannot be reached, refuses the login or does not
-     *     give these rights; of kind FAILED when something still runs there that cannot be ended
+     * @param host the host's name in the inventory
+     * @throws Failure of kind UNREACHABLE if the host is unreachable or denies the login or sudo;
+     *     of kind FAILED if a leftover script cannot be killed
      */
-    HostAccess to(String host, RunAs rights) throws Failure, InterruptedException;
+    HostAccess to(String host, RunAs runAs) throws Failure, InterruptedException;
 
     /**
-     * The same for a host that may be away.
+     * Like {@link #to(String, RunAs)}, for a host that may be down.
      *
-     * @param connecting the longest that connecting to it may take, where that has to be done
+     * @param connectTimeout the timeout if a connection is needed
      */
-    default HostAccess to(String host, RunAs rights, Duration connecting)
+    default HostAccess to(String host, RunAs runAs, Duration connectTimeout)
             throws Failure, InterruptedException {
-        return to(host, rights);
+        return to(host, runAs);
     }
 
     /**
-     * Takes the host for this run alone, until this object is closed or this process ends, however
-     * it ends.
+     * Locks the host for this run until this object is closed or the process exits for any reason.
      *
-     * @param holder who we are, for those who come later; one line
-     * @throws Failure of kind LOCKED when another run has it; says which and since when
+     * @param holder a one-line description of this run, shown to others that find the host locked
+     * @throws Failure of kind LOCKED if another run holds the lock; names the holder and start time
      */
     void lock(String host, String holder) throws Failure, InterruptedException;
 
     /**
-     * The first name by which this run has the machine of a host, where the inventory has several
-     * for it. Known once the host is locked, and stays the same when a connection is made anew.
+     * Returns the inventory name under which this run first locked the host's machine, for
+     * inventories with several names for one machine. Available once the host is locked, and stable
+     * across reconnects.
      *
-     * @return the host's own name where it is the first or only one
+     * @return the host's own name if it is the first or only one
      */
     default String machine(String host) {
         return host;
     }
 
     /**
-     * Ends what runs that are gone, such as killed ones, have left at work on a host that this run
-     * has locked: scripts that had not answered, with all that they started. What earlier scripts
-     * left running on purpose stays. Asks nothing of the host where there is nothing to end.
+     * Kills processes left behind by dead runs on a host that this run has locked: unfinished
+     * scripts and their children. Processes that finished scripts left running on purpose are kept.
+     * Makes no round trip if there is nothing to kill.
      *
-     * @return what was ended, one line for each; empty when there was nothing
-     * @throws Failure of kind LOCKED when something cannot be ended; says what and how to end it
+     * @return one line per killed script
+     * @throws Failure of kind LOCKED if one cannot be killed; explains how to kill it manually
      */
     default List<String> clear(String host) throws Failure, InterruptedException {
         return List.of();
     }
 
     /**
-     * Logs in to a host once more, beside the connection that may be open, and out again: whether
-     * it would let somebody in now.
+     * Tests that the host accepts a new login, independently of any open connection.
      *
-     * @throws Failure of kind UNREACHABLE when it does not
+     * @throws Failure of kind UNREACHABLE if it does not
      */
     default void logIn(String host) throws Failure, InterruptedException {}
 }

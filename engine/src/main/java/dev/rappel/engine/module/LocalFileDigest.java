@@ -9,61 +9,61 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * The SHA-256 of files on this machine. What a large one was found to hold is noted for later
- * commands: the run that follows its plan, and the plan after that, need not read it again.
+ * Computes the SHA-256 of local files. Hashes of large files are cached on disk, so that later
+ * plans and runs need not read them again.
  *
- * <p>A note counts as long as the file is the same inode with the same size and times, as for
- * {@link HostFileDigest}.
+ * <p>A cache entry is valid while the file's inode, size and timestamps are unchanged, as in {@link
+ * HostFileDigest}.
  */
 public final class LocalFileDigest {
-    /** The size up to which reading a file takes no longer than looking for its cached hash. */
-    private static final int SMALL = 256 * 1024;
+    /** Up to this size, hashing a file is as fast as a cache lookup. */
+    private static final int MAX_UNCACHED_BYTES = 256 * 1024;
 
-    /** Two changes within one tick of the kernel's clock leave the same time. */
+    /** Two writes within one kernel clock tick get the same timestamp. */
     private static final Duration TICK = Duration.ofMillis(100);
 
     private static final int DIGITS = 64;
 
     private LocalFileDigest() {}
 
-    /** The hash of the file's present content. */
+    /** Returns the hash of the file's current content. */
     public static String of(Path file) throws IOException {
         return of(file, UserCacheFolder.ofThisUser().resolve("digests"), Instant.now());
     }
 
-    static String of(Path file, Path notes, Instant now) throws IOException {
-        if (Files.size(file) <= SMALL) {
+    static String of(Path file, Path cacheDirectory, Instant now) throws IOException {
+        if (Files.size(file) <= MAX_UNCACHED_BYTES) {
             return Sha256.of(file);
         }
-        Map<String, Object> is =
+        Map<String, Object> attributes =
                 Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime");
         String stamp =
                 "%s:%s:%s:%s:%s "
                         .formatted(
-                                is.get("dev"),
-                                is.get("ino"),
-                                is.get("size"),
-                                is.get("lastModifiedTime"),
-                                is.get("ctime"));
-        Path note = notes.resolve("." + file.toAbsolutePath().normalize() + "=");
-        String noted = Files.isRegularFile(note) ? Files.readString(note) : "";
-        if (noted.startsWith(stamp) && noted.length() == stamp.length() + DIGITS) {
-            return noted.substring(stamp.length());
+                                attributes.get("dev"),
+                                attributes.get("ino"),
+                                attributes.get("size"),
+                                attributes.get("lastModifiedTime"),
+                                attributes.get("ctime"));
+        Path entry = cacheDirectory.resolve("." + file.toAbsolutePath().normalize() + "=");
+        String cached = Files.isRegularFile(entry) ? Files.readString(entry) : "";
+        if (cached.startsWith(stamp) && cached.length() == stamp.length() + DIGITS) {
+            return cached.substring(stamp.length());
         }
         String sha256 = Sha256.of(file);
-        if (is.get("ctime") instanceof FileTime changed
+        if (attributes.get("ctime") instanceof FileTime changed
                 && changed.toInstant().plus(TICK).isBefore(now)) {
-            keep(note, stamp + sha256);
+            store(entry, stamp + sha256);
         }
         return sha256;
     }
 
-    private static void keep(Path note, String text) {
+    private static void store(Path entry, String text) {
         try {
-            Files.createDirectories(note.getParent());
-            Files.writeString(note, text);
+            Files.createDirectories(entry.getParent());
+            Files.writeString(entry, text);
         } catch (IOException _) {
-            // It is read again the next time.
+            // The cache is optional; the file is hashed again next time.
         }
     }
 }

@@ -8,31 +8,29 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The work of a task, as four operations that are told apart by what they may do.
+ * The implementation of a task, as four operations: observe, diff, act and undo.
  *
- * <p>The engine plans with {@link #observe} and {@link #diff}, and runs with the same two: it
- * observes again, goes on only when the difference is the planned one, acts, observes once more,
- * and takes the task for done when {@code diff} says {@link Change.None}. What a module sees and
- * wants therefore never depends on whether it is being planned or run; {@link
- * HostAccess#isPlanning} only saves it from looking twice.
+ * <p>The engine plans with {@link #observe} and {@link #diff}, and uses both again during a run: it
+ * observes, proceeds only if the change matches the plan, acts, observes once more, and considers
+ * the task done when {@code diff} returns {@link Change.None}. A module must therefore behave the
+ * same in a plan and in a run; {@link HostAccess#isPlanning} only lets it skip repeated queries.
  *
- * <p>Objects of this type have no state of their own; one serves all hosts at once, from many
- * threads.
+ * <p>Modules are stateless: one instance serves all hosts concurrently.
  *
  * @param <A> the record that its arguments are decoded to
- * @param <S> the state it looks at; immutable, with {@code equals} by value, best a record
+ * @param <S> the observed state; immutable, with value equality, ideally a record
  */
 public interface Module<A extends Record, S> {
-    /** The module's declaration; always the same. */
+    /** Returns the module's declaration, which must be constant. */
     ModuleSpec<A> spec();
 
-    /** Reads the present state; changes nothing. */
+    /** Returns how to read the current state, without changing anything. */
     ObservationMethod<S> observe(ModuleCall<A> call);
 
     /**
-     * The state as it will be once earlier tasks have done these acts on this host; asked while a
-     * plan is made, and to compare a host that was put back with what a task had found. Pure. Where
-     * nothing of {@code earlier} matters to this module, the state as it was observed.
+     * Predicts the state after earlier tasks have performed these acts on the host. Used for
+     * planning, and to compare a rolled-back host with its original state. Pure. Returns the
+     * observed state if none of the acts affects this module.
      *
      * @param earlier the acts planned so far for this host, oldest first
      */
@@ -41,56 +39,56 @@ public interface Module<A extends Record, S> {
     }
 
     /**
-     * Whether what this call sees may be changed by any act, such as what a program of the user's
-     * prints: more than {@link #predict} can tell. A plan then takes it for known only where
-     * nothing is changed before.
+     * Whether any act could affect this call's state in ways that {@link #predict} cannot model, as
+     * with the output of a user's command. A plan then treats the state as known only if nothing
+     * changes before it.
      */
     default boolean seesAnything(ModuleCall<A> call) {
         return false;
     }
 
     /**
-     * Whether doing this may change anything on its host, as a program of the user's may: more than
-     * the acts say. A plan of the tasks that follow there is then no promise.
+     * Whether this call may have effects beyond its declared acts, as a user's command may. The
+     * plan for later tasks on the host is then not guaranteed.
      *
-     * @param acts those of this call that are to be done, or were begun
+     * @param acts this call's planned or started acts
      */
     default boolean changesAnything(ModuleCall<A> call, List<Act> acts) {
         return false;
     }
 
     /**
-     * Whether this call may change anything on a host; pure. Only calls that do not may stand in
-     * the guard of a play.
+     * Whether this call may modify a host; pure. Only read-only calls are allowed in a play's
+     * guard.
      */
     default boolean mayChangeHost(ModuleCall<A> call) {
         return true;
     }
 
     /**
-     * Whether the result selects the phase of a procedure that the hosts alone do not determine. A
-     * resumed run then passes the earlier result as {@link ModuleCall#resumed}.
+     * Whether the result selects a phase of a procedure that cannot be derived from the hosts'
+     * state alone. A resumed run then passes the earlier result as {@link ModuleCall#resumed}.
      */
     default boolean choosesPhase() {
         return false;
     }
 
     /**
-     * Whether a resumed run does the acts again although they finished, because they are harmless
-     * and worth more when fresh.
+     * Whether a resumed run repeats the acts even though they finished, because they are harmless
+     * and a fresh result is more useful.
      */
     default boolean repeatsOnResume() {
         return false;
     }
 
-    /** Works out the change; pure: the same state and call always give the same one. */
+    /** Computes the change. Pure: the same state and call always give the same result. */
     Change<S> diff(S state, ModuleCall<A> call);
 
     /**
-     * Does one act: by default, all of its steps.
+     * Performs one act; by default, runs all its steps.
      *
-     * @return what it gave, for {@link ModuleCall#done} of the observation that follows
-     * @throws Failure of kind FAILED when it could not be done; the engine undoes what was begun
+     * @return its result, passed to the next observation as {@link ModuleCall#done}
+     * @throws Failure of kind FAILED if the act fails; the engine then rolls back what was started
      */
     default Value.Fields act(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {
@@ -99,80 +97,80 @@ public interface Module<A extends Record, S> {
     }
 
     /**
-     * The time in which a host that was lost in the middle of an act may still become as wanted by
-     * itself, such as one that boots and starts the service. Pure. Zero where nothing goes on there
-     * that would make it so: the act has then failed, and is taken back.
+     * Returns how long to wait for a host that was lost during an act to reach the desired state by
+     * itself, for example by booting and starting the service. Pure. Zero means that it will not,
+     * so the act has failed and is rolled back.
      *
-     * @param state as it was found once the host was back, and is not as wanted
+     * @param state the state observed after reconnecting, which is not the desired one
      */
     default Duration settlingTime(S state, ModuleCall<A> call) {
         return Duration.ZERO;
     }
 
     /**
-     * The process that the task is to keep running, such as {@code process 812}; pure. Where an act
-     * of the task started it, it must still be the same one after the soak and at the end of the
-     * play and the run, or the host is rolled back. Empty where none runs, and for tasks that are
-     * not about one.
+     * Identifies the process that the task must keep running, such as {@code process 812}; pure. If
+     * one of the task's acts started it, it must be unchanged after the soak and at the end of the
+     * play and the run, or the host is rolled back. Empty if none is running or the task manages no
+     * process.
      */
     default Optional<String> process(S state, ModuleCall<A> call) {
         return Optional.empty();
     }
 
-    /** The way back from a change, worked out and journalled before its first act; pure. */
+    /** Computes the rollback of a change, which is journalled before its first act; pure. */
     Undo undo(S before, ModuleCall<A> call, Change.Some<S> change);
 
     /**
-     * The reason why a script of the rollback failed, in one line that follows a colon; pure. What
-     * it printed last is shown below it.
+     * Returns a one-line reason why a rollback script failed, to follow a colon; pure. The script's
+     * last output is shown below it.
      */
     default String undoFailure(ScriptResult reply) {
         return reply.err()
                 .lines()
                 .filter(line -> !line.isBlank())
                 .findFirst()
-                .orElse("a script ended with status " + reply.status());
+                .orElse("a script exited with status " + reply.status());
     }
 
-    /** The value that {@code register} gets, of the type that the spec declares; pure. */
+    /** Returns the value for {@code register}, of the type that the spec declares; pure. */
     Value.Fields result(S state, ModuleCall<A> call);
 
-    /** The facts that the spec declares, by their whole names, as far as the state tells; pure. */
+    /** Returns the declared facts that the state provides, by full name; pure. */
     default Value.Fields facts(S state) {
         return ModuleCall.nothing();
     }
 
     /**
-     * The variables that the task sets on its host for the tasks that follow, in a plan as in a
-     * run; pure. Their names must stand in the task, so that they are known before it runs.
+     * Returns the variables that the task sets on its host for later tasks, in both plans and runs;
+     * pure. Their names must appear in the task, so that they are known before it runs.
      */
     default Value.Fields variables(S state, ModuleCall<A> call) {
         return ModuleCall.nothing();
     }
 
     /**
-     * A message of the playbook's author for whoever watches the run, shown once the task has ended
-     * well; pure. Empty for nearly all modules.
+     * Returns a message from the playbook's author to show when the task succeeds; pure. Empty for
+     * nearly all modules.
      */
     default Optional<Message> message(S state, ModuleCall<A> call) {
         return Optional.empty();
     }
 
     /**
-     * Something to be read by people.
+     * A message for the operator.
      *
-     * @param value a text, or any value; secrets in it are masked where it is shown
-     * @param verbosity shown only to those who asked for that much detail; 0 for everyone
+     * @param value a string or any other value; secrets are masked on output
+     * @param verbosity the minimum verbosity at which it is shown; 0 means always
      */
     record Message(Value value, int verbosity) {}
 
     /**
      * The module's own check of whether a disruption may happen now, in addition to the service
-     * guards. Called right before each act that {@link Act#disrupts}, also in a play with {@code
-     * allow_outage}; queries the live state, never what was seen earlier. Its yes is good for
-     * seconds, counted by the host's own uptime: the first step of the act is refused there when it
-     * comes later, and the guard is asked again. It changes nothing: where the module could do
-     * something about its no, the verdict names that act, and {@link #act} is asked to do it.
+     * guards. Called immediately before each act that {@link Act#disrupts}, even in a play with
+     * {@code allow_outage}; it must query the live state. An approval expires after a few seconds
+     * of the host's uptime: if the act's first step arrives later, the host refuses it and the
+     * guard is checked again. The guard must not change anything. If the module can remove the
+     * cause of a denial, the verdict names a remedy, which is passed to {@link #act}.
      */
     default GuardVerdict guard(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {
@@ -192,10 +190,10 @@ public interface Module<A extends Record, S> {
     }
 
     /**
-     * Says whether what an act interrupted may be interrupted once more, to take it back, and
-     * whether the state before can still be had: an old program may not read what the new one has
-     * written. Asked where {@link #guard} looked at other hosts before it allowed the act. A no
-     * leaves the host as it is now; its help names what brings the host to its end from there.
+     * Checks whether the target of an act may be interrupted again to roll it back, and whether the
+     * previous state can still be restored: an old binary may not read data that the new one has
+     * written. Called if {@link #guard} relied on other hosts to allow the act. A denial leaves the
+     * host as it is, and its help explains how to complete the change from there.
      */
     default GuardVerdict guardUndo(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {

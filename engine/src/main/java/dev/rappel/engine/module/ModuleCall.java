@@ -11,21 +11,20 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One use of a module: a task, on one host, with everything the engine worked out beforehand.
+ * One invocation of a module: a task on one host, with its inputs resolved by the engine.
  *
- * @param args the arguments, templates rendered and types decoded
- * @param judged for each argument that means a condition, its conditions in order
- * @param values for each argument that means an expression, its value
- * @param contents for each argument that means a file or a template, the bytes
- * @param secret the names of the arguments whose value holds a secret: what is made of them must go
- *     into a {@link Value.Secret} again
- * @param done what the acts of this very task gave back on this host earlier in this run or the one
- *     it resumes; empty as long as nothing was done
- * @param elsewhere gives the arguments that this task has on another host, by its name
- * @param resumed the result that this task had in the run that is resumed, for modules that {@link
- *     Module#choosesPhase}
- * @param excludedHosts gives the hosts that the play's pattern selects but that take no part, as
- *     after {@code --limit}: the inventory's address of each, by its name
+ * @param args the arguments, with templates rendered and types decoded
+ * @param judged the evaluated conditions of each condition argument, in order
+ * @param values the value of each expression argument
+ * @param contents the content of each file or template argument
+ * @param secret the names of the arguments that contain a secret; anything derived from them must
+ *     be wrapped in {@link Value.Secret}
+ * @param done the results of this task's acts on this host, from this run or the one it resumes;
+ *     empty before the first act
+ * @param elsewhere returns this task's arguments on another host, by host name
+ * @param resumed this task's result in the run being resumed; see {@link Module#choosesPhase}
+ * @param excludedHosts supplies the hosts that match the play's pattern but are excluded, for
+ *     example by {@code --limit}, as name to inventory address
  * @param <A> the module's argument record
  */
 public record ModuleCall<A extends Record>(
@@ -45,7 +44,7 @@ public record ModuleCall<A extends Record>(
         secret = Set.copyOf(secret);
     }
 
-    /** A call in a run that resumes none. */
+    /** Creates a call for a run that is not resumed. */
     public ModuleCall(
             A args,
             Map<String, List<Judged>> judged,
@@ -66,7 +65,7 @@ public record ModuleCall<A extends Record>(
                 LinkedHashMap::new);
     }
 
-    /** A call of a task that is the same on all hosts. */
+    /** Creates a call whose arguments are the same on all hosts. */
     public ModuleCall(
             A args,
             Map<String, List<Judged>> judged,
@@ -77,33 +76,33 @@ public record ModuleCall<A extends Record>(
         this(args, judged, values, contents, secret, done, _ -> Optional.empty());
     }
 
-    /** A call of which nothing but the arguments is worth telling. */
+    /** Creates a call that has only arguments. */
     public static <A extends Record> ModuleCall<A> of(A args) {
         return new ModuleCall<>(args, Map.of(), Map.of(), Map.of(), Set.of(), Optional.empty());
     }
 
     /**
-     * The arguments as this task has them on another host, whose variables may give it others; for
-     * tasks that look at all hosts that are changed {@link HostAccess#partitionHosts}.
+     * Returns this task's arguments on another host, whose variables may differ. For tasks that
+     * inspect all {@link HostAccess#partitionHosts}.
      */
     public A on(String host) {
         return elsewhere.apply(host).orElse(args);
     }
 
-    /** A text of this argument's, as a secret if it holds one. */
+    /** Wraps a string derived from an argument, as a secret if the argument contains one. */
     public Value text(String argument, String text) {
         Value open = new Value.Text(text);
         return secret.contains(argument) ? new Value.Secret(open) : open;
     }
 
-    /** Texts of this argument's by their names, such as an environment. */
+    /** Applies {@link #text} to each value of a map, such as an environment. */
     public SequencedMap<String, Value> texts(String argument, Map<String, String> texts) {
         SequencedMap<String, Value> values = new LinkedHashMap<>();
         texts.forEach((name, text) -> values.put(name, text(argument, text)));
         return values;
     }
 
-    /** The same call after its acts gave this back. */
+    /** Returns a copy with the result of its acts. */
     public ModuleCall<A> done(Value.Fields given) {
         return new ModuleCall<>(
                 args,
@@ -117,7 +116,7 @@ public record ModuleCall<A extends Record>(
                 excludedHosts);
     }
 
-    /** The same call, of a task that had this result in the run that is resumed. */
+    /** Returns a copy with the task's result from the run being resumed. */
     public ModuleCall<A> resuming(Value.Fields result) {
         return new ModuleCall<>(
                 args,
@@ -131,7 +130,7 @@ public record ModuleCall<A extends Record>(
                 excludedHosts);
     }
 
-    /** A text field of the {@link #resumed} result. */
+    /** Returns a string field of the {@link #resumed} result. */
     public Optional<String> resumedText(String field) {
         return resumed.flatMap(result ->
                 result.fields().get(field) instanceof Value.Text(String text)
@@ -145,11 +144,11 @@ public record ModuleCall<A extends Record>(
     }
 
     /**
-     * A condition, judged.
+     * An evaluated condition.
      *
-     * @param text as the user wrote it
-     * @param truth empty while it cannot be known yet, which happens only in a plan
-     * @param seen what it reads, each thing as far as it is written, secrets masked
+     * @param text its source text
+     * @param truth its value; empty if not yet known, which happens only in a plan
+     * @param seen the values that it references, keyed as written, with secrets masked
      */
     public record Judged(String text, Optional<Boolean> truth, Value.Fields seen) {}
 }

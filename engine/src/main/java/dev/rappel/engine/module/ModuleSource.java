@@ -3,13 +3,13 @@ package dev.rappel.engine.module;
 import java.util.List;
 
 /**
- * A source of modules, found with {@link java.util.ServiceLoader}, one for each jar or folder that
- * brings some.
+ * A provider of modules, discovered with {@link java.util.ServiceLoader}; one per jar or class
+ * directory.
  */
 public interface ModuleSource {
-    /** Said in messages, such as {@code rappel's own modules}. */
+    /** Returns the name used in messages, such as {@code rappel's own modules}. */
     String name();
 
-    /** Its modules, in any order. */
+    /** Returns its modules, in any order. */
     List<ModuleRegistration> modules();
 }

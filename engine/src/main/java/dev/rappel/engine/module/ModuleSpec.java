@@ -8,17 +8,18 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The declaration of a module. This is all that is needed to check a playbook that uses it, and to
- * write its reference page; it says nothing of how it works.
+ * The declaration of a module: everything needed to validate a playbook that uses it and to
+ * generate its reference page, independent of the implementation.
  *
- * @param name as tasks name it: words of small letters, digits and {@code _}, parts apart by dots
- * @param record what its arguments are decoded to
- * @param signature what the record says of the arguments
- * @param doc what it does, in a paragraph; the first sentence alone is its summary
- * @param example one or more tasks, as they stand in a playbook
- * @param result the fields that {@code register} gets, besides those of every task
- * @param facts what it publishes about a host; every name begins with the module's or a namespace
- *     of its own
+ * @param name the name used in tasks: dot-separated parts of lower-case letters, digits and {@code
+ *     _}
+ * @param record the record that its arguments are decoded to
+ * @param signature the argument schema derived from the record
+ * @param doc a paragraph whose first sentence is the summary
+ * @param example one or more tasks in playbook syntax
+ * @param result the fields of the registered result, in addition to the common ones
+ * @param facts the host facts that it publishes, each prefixed with the module's name or its own
+ *     namespace
  * @param <A> the argument record
  */
 public record ModuleSpec<A extends Record>(
@@ -34,58 +35,61 @@ public record ModuleSpec<A extends Record>(
     public static final List<DeclaredOutput> EVERY_RESULT =
             List.of(
                     new DeclaredOutput(
-                            "changed", ValueType.Simple.BOOL, "Whether anything was done."),
+                            "changed", ValueType.Simple.BOOL, "Whether the task changed anything."),
                     new DeclaredOutput(
                             "skipped",
                             ValueType.Simple.BOOL,
-                            "Whether `when` kept the task from running."));
+                            "Whether the task was skipped by `when`."));
 
     public ModuleSpec {
         result = List.copyOf(result);
         facts = List.copyOf(facts);
         if (!name.matches("[a-z][a-z0-9_]*(\\.[a-z][a-z0-9_]*)*")) {
-            throw new IllegalArgumentException("not a module name: " + name);
+            throw new IllegalArgumentException("invalid module name: " + name);
         }
     }
 
-    /** A module whose arguments are the components of a record; everything else is added after. */
+    /**
+     * Declares a module whose arguments are the components of a record, with no results or facts
+     * yet.
+     */
     public static <A extends Record> ModuleSpec<A> of(
             String name, Class<A> record, String doc, String example) {
         return new ModuleSpec<>(
                 name, record, new ArgumentSchema<>(record), doc, example, List.of(), List.of());
     }
 
-    /** The same, whose {@code register} gets these fields too. */
+    /** Returns a copy with these result fields. */
     public ModuleSpec<A> results(DeclaredOutput... fields) {
         return new ModuleSpec<>(name, record, signature, doc, example, List.of(fields), facts);
     }
 
-    /** The same, which publishes these facts. */
+    /** Returns a copy that publishes these facts. */
     public ModuleSpec<A> publishes(DeclaredOutput... published) {
         return new ModuleSpec<>(name, record, signature, doc, example, result, List.of(published));
     }
 
-    /** The schema by which the arguments become the record. */
+    /** Returns the schema that decodes the arguments into the record. */
     public RecordSchema<A> schema() {
         return signature.parts().schema();
     }
 
-    /** The arguments in the order of the reference. */
+    /** Returns the arguments in documentation order. */
     public List<DeclaredArgument> arguments() {
         return signature.parts().arguments();
     }
 
-    /** The component that takes arguments of any other name; empty for most modules. */
+    /** Returns the component that collects undeclared arguments; empty for most modules. */
     public Optional<String> anyName() {
         return signature.parts().anyName();
     }
 
-    /** The argument that may stand right after the module's name. */
+    /** Returns the argument that may directly follow the module name. */
     public Optional<String> freeForm() {
         return signature.parts().freeForm();
     }
 
-    /** Arguments that exclude each other. */
+    /** Returns the groups of mutually exclusive arguments. */
     public List<ExclusiveArguments> choices() {
         return signature.parts().choices();
     }
@@ -94,7 +98,7 @@ public record ModuleSpec<A extends Record>(
         return arguments().stream().filter(a -> a.name().equals(argument)).findFirst();
     }
 
-    /** The type of what {@code register} gets. */
+    /** Returns the type of the registered result. */
     public ValueType.Fields resultType() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         EVERY_RESULT.forEach(f -> fields.put(f.name(), f.type()));

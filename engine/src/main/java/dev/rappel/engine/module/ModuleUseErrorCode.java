@@ -2,7 +2,7 @@ package dev.rappel.engine.module;
 
 import dev.rappel.engine.text.DiagnosticCode;
 
-/** Mistakes in the use of a module. */
+/** Errors in how a task calls a module. */
 public enum ModuleUseErrorCode implements DiagnosticCode {
     UNKNOWN_MODULE("R0601"),
     UNKNOWN_ARGUMENT("R0602"),

@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** All modules that a playbook can name. */
+/** The registry of modules available to playbooks. */
 public final class Modules {
-    /** Ansible's full names for its own modules; the part after them is the name. */
+    /** The collection prefixes of Ansible's fully qualified module names. */
     private static final List<String> ANSIBLE_PREFIXES =
             List.of("ansible.builtin.", "ansible.legacy.", "ansible.posix.");
 
-    /** Other names that Ansible has for a module, or for several that are one here. */
-    private static final Map<String, String> OTHER_NAMES =
+    /** Ansible module names that map to a differently named module here. */
+    private static final Map<String, String> ALIASES =
             Map.of(
                     "systemd_service", "systemd",
                     "setup", "facts",
@@ -68,10 +68,10 @@ public final class Modules {
     }
 
     /**
-     * The modules of these sources.
+     * Builds a registry from these sources.
      *
-     * @throws IllegalStateException when two sources bring a module of the same name: an
-     *     installation that is broken, not a mistake in a playbook
+     * @throws IllegalStateException if two sources provide a module with the same name, which
+     *     indicates a broken installation
      */
     public static Modules from(Iterable<ModuleSource> sources) {
         SortedMap<String, ModuleRegistration> found = new TreeMap<>();
@@ -81,7 +81,7 @@ public final class Modules {
                 String name = module.spec().name();
                 if (found.putIfAbsent(name, module) != null) {
                     throw new IllegalStateException(
-                            "module \"%s\" is brought by %s and again by %s"
+                            "module \"%s\" is provided by both %s and %s"
                                     .formatted(name, origin.get(name), source.name()));
                 }
                 origin.put(name, source.name());
@@ -90,32 +90,30 @@ public final class Modules {
         return new Modules(found, List::of);
     }
 
-    /**
-     * A module by its name or by Ansible's full name for it, such as {@code ansible.builtin.copy}.
-     */
+    /** Looks up a module by its name or an Ansible name such as {@code ansible.builtin.copy}. */
     public Optional<ModuleSpec<?>> find(String name) {
         return Optional.ofNullable(byName.get(plainName(name))).map(ModuleRegistration::spec);
     }
 
-    /** Makes the module of one of these declarations. */
+    /** Instantiates the module for a spec from this registry. */
     public Module<?, ?> module(ModuleSpec<?> spec) {
         return Objects.requireNonNull(byName.get(spec.name())).maker().get();
     }
 
-    /** Our name of a module, for any that Ansible has for it. */
+    /** Maps any Ansible name of a module to its Rappel name. */
     public static String plainName(String name) {
         for (String prefix : ANSIBLE_PREFIXES) {
             if (name.startsWith(prefix)) {
                 return plainName(name.substring(prefix.length()));
             }
         }
-        return OTHER_NAMES.getOrDefault(name, name);
+        return ALIASES.getOrDefault(name, name);
     }
 
-    /** A pattern of all that Ansible calls a module, but for our own name of it. */
+    /** Returns a regex that matches all Ansible names of a module except its Rappel name. */
     public static String otherNames(ModuleSpec<?> module) {
         List<String> others =
-                OTHER_NAMES.entrySet().stream()
+                ALIASES.entrySet().stream()
                         .filter(e -> e.getValue().equals(module.name()))
                         .map(Map.Entry::getKey)
                         .sorted()

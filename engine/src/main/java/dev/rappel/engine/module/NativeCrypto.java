@@ -8,10 +8,9 @@ import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Conscrypt's cryptography, which is native: it is as quick in the first moment as it is after
- * minutes. What large files are hashed with, and what snapshots come encrypted with over TLS, is
- * taken from it by the whole virtual machine, whose own is quick only where its second compiler has
- * been at work; commands do without that one.
+ * Routes SHA-256 and AES-GCM, used for hashing large files and for snapshots over TLS, to
+ * Conscrypt's native code throughout the JVM. Native code needs no warm-up, whereas the JDK's
+ * implementations are fast only after C2 compilation, which Rappel's commands disable.
  */
 public final class NativeCrypto extends Provider {
     private static final long serialVersionUID = 1L;
@@ -19,7 +18,7 @@ public final class NativeCrypto extends Provider {
     private static final Set<String> BULK =
             Set.of("Cipher AES/GCM/NoPadding", "MessageDigest SHA-256");
 
-    /** Made when it is first needed, which takes some hundredths of a second. */
+    /** Initialized lazily, because that takes tens of milliseconds. */
     private static final class Loaded {
         static final Optional<Provider> PROVIDER = load();
 
@@ -37,13 +36,13 @@ public final class NativeCrypto extends Provider {
     private final transient Provider conscrypt;
 
     private NativeCrypto(Provider conscrypt) {
-        super("RappelNative", "1", "hashes and encrypts large amounts");
+        super("RappelNative", "1", "native bulk hashing and encryption");
         this.conscrypt = conscrypt;
     }
 
     /**
-     * Conscrypt as a provider; empty where it has nothing for a machine, as on a C library that is
-     * not glibc. From the first call on the whole virtual machine uses it.
+     * Returns the Conscrypt provider, or empty if it is unavailable on this platform, such as
+     * without glibc. The first call installs it for the whole JVM.
      */
     public static Optional<Provider> get() {
         return Loaded.PROVIDER;

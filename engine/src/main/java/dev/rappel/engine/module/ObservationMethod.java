@@ -3,35 +3,33 @@ package dev.rappel.engine.module;
 import dev.rappel.engine.text.Failure;
 
 /**
- * The way in which a module reads the state of a host. Nothing here may change the host.
+ * How a module reads the state of a host. An observation must not modify the host.
  *
  * @param <S> the module's state
  */
 public sealed interface ObservationMethod<S> {
     /**
-     * One script and how to read its answer. The engine may send the scripts of several tasks in
-     * one round trip, so this is the form to prefer.
+     * A script and a parser for its result. Preferred, because the engine can batch the scripts of
+     * several tasks into one round trip.
      */
     record Scripted<S>(Script script, Reader<S> reader) implements ObservationMethod<S> {}
 
     /**
-     * An observation that one script cannot make, such as an answer from a port behind the host.
+     * An observation that needs more than one script, such as a query to a port through the host.
      */
     record Direct<S>(Look<S> look) implements ObservationMethod<S> {}
 
-    /** The state follows from the arguments; no host is asked. */
+    /** A state that follows from the arguments, without querying the host. */
     record Known<S>(S state) implements ObservationMethod<S> {}
 
-    /** Makes a state of a script's answer; pure. */
+    /** Parses a script's result into a state; pure. */
     @FunctionalInterface
     interface Reader<S> {
-        /**
-         * Fails when the answer is not one that the script can give, such as "permission denied".
-         */
+        /** Throws if the result is unexpected, such as "permission denied". */
         S read(ScriptResult reply) throws Failure;
     }
 
-    /** Looks at a host over as many round trips as it takes. */
+    /** Observes a host using any number of round trips. */
     @FunctionalInterface
     interface Look<S> {
         S at(HostAccess host) throws Failure, InterruptedException;

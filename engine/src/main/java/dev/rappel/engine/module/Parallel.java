@@ -13,39 +13,38 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
 /**
- * Does the same work for several things at once, a bounded number of them at a time. They are begun
- * in their order, so that with one at a time two runs do the same in the same order. Nothing is
- * still running when a method returns.
+ * Applies a function to several items with bounded concurrency. Items start in order, so a limit of
+ * one is deterministic. No work is still running when a method returns.
  */
 public final class Parallel {
-    private final Semaphore places;
+    private final Semaphore permits;
 
     /**
-     * @param limit how many at a time, at least one
+     * @param limit the maximum concurrency, at least one
      */
     public Parallel(int limit) {
-        this.places = new Semaphore(Math.max(1, limit));
+        this.permits = new Semaphore(Math.max(1, limit));
     }
 
-    /** Work on one thing. */
+    /** A function of one item that may fail. */
     @FunctionalInterface
     public interface Work<T, R> {
-        R of(T one) throws Failure, InterruptedException;
+        R of(T item) throws Failure, InterruptedException;
     }
 
-    /** Work on one thing whose result tells all that can go wrong. */
+    /** A function of one item that reports errors in its result. */
     @FunctionalInterface
     public interface SteadyWork<T, R> {
-        R of(T one) throws InterruptedException;
+        R of(T item) throws InterruptedException;
     }
 
-    /** A piece of work that is unlike the others. */
+    /** An independent task. */
     @FunctionalInterface
     public interface Piece<R> {
         R run() throws Failure, InterruptedException;
     }
 
-    /** The results, in the order of the things. */
+    /** Returns the results in item order. */
     public <T, R> List<R> each(List<T> all, SteadyWork<T, R> work) throws InterruptedException {
         try {
             return map(all, work::of);
@@ -55,9 +54,9 @@ public final class Parallel {
     }
 
     /**
-     * The results, in the order of the things.
+     * Returns the results in item order.
      *
-     * @throws Failure the first one in that order, after all have ended
+     * @throws Failure the first in item order, after all items have finished
      */
     public <T, R> List<R> map(List<T> all, Work<T, R> work) throws Failure, InterruptedException {
         if (all.size() == 1) {
@@ -68,14 +67,14 @@ public final class Parallel {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<R>> futures = new ArrayList<>();
             try {
-                for (T one : all) {
-                    places.acquire();
+                for (T item : all) {
+                    permits.acquire();
                     futures.add(
                             threads.submit(() -> {
                                 try {
-                                    return work.of(one);
+                                    return work.of(item);
                                 } finally {
-                                    places.release();
+                                    permits.release();
                                 }
                             }));
                 }
@@ -97,20 +96,21 @@ public final class Parallel {
         return results;
     }
 
-    /** Does the same as {@link #map}, for all things at once. */
+    /** Like {@link #map}, with unlimited concurrency. */
     public static <T, R> List<R> all(List<T> all, Work<T, R> work)
             throws Failure, InterruptedException {
         return new Parallel(all.size()).map(all, work);
     }
 
     /**
-     * The results of all pieces, in their order. The first one that fails interrupts the others.
+     * Runs all tasks concurrently and returns their results in order. The first failure interrupts
+     * the others.
      *
-     * @throws Failure the first that came
+     * @throws Failure the first to occur
      */
     public static <R> List<R> untilFailure(Collection<? extends Piece<R>> pieces)
             throws Failure, InterruptedException {
-        // Closing the executor waits for what was interrupted, so that its cleaning up is done too.
+        // Closing the executor waits for interrupted tasks to finish their cleanup.
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletionService<R> ended = new ExecutorCompletionService<>(threads);
             List<Future<R>> futures = new ArrayList<>();
@@ -132,10 +132,10 @@ public final class Parallel {
         }
     }
 
-    /** Does the same as {@link #untilFailure(Collection)}, with the same work for each thing. */
+    /** Like {@link #untilFailure(Collection)}, applying one function to each item. */
     public static <T, R> List<R> untilFailure(List<T> all, Work<T, R> work)
             throws Failure, InterruptedException {
-        return untilFailure(all.stream().<Piece<R>>map(one -> () -> work.of(one)).toList());
+        return untilFailure(all.stream().<Piece<R>>map(item -> () -> work.of(item)).toList());
     }
 
     private static <R> R result(Future<R> future) throws Failure, InterruptedException {

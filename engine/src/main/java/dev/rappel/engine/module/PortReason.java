@@ -4,7 +4,7 @@ import dev.rappel.engine.text.Failure;
 
 /** Why {@link HostAccess#connect} could not open a connection from a host to a port. */
 public enum PortReason implements Failure.Reason {
-    /** Nothing listens there, or a firewall rejects the connection. */
+    /** Nothing is listening on the port, or a firewall rejects the connection. */
     CONNECTION_REFUSED,
     /** There was no reply before the deadline. */
     TIMEOUT,

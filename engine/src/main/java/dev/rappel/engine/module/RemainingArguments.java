@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the component, a map of values, that takes every argument which no other component names;
- * for a module whose users choose the names.
+ * Marks the map component that collects all undeclared arguments, for modules whose argument names
+ * are chosen by the user.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Knows how the plays for one service are rolled back. Advisors are found with {@link
- * java.util.ServiceLoader} and asked at the start of each play.
+ * Suggests how to roll back the plays of one service. Advisors are discovered with {@link
+ * java.util.ServiceLoader} and consulted at the start of each play.
  */
 public interface RollbackAdvisor {
     /**

@@ -25,6 +25,6 @@ public record RollbackRecipe(
         dropped = List.copyOf(dropped);
     }
 
-    /** A value that only the operator knows, and the placeholder that stands for it. */
+    /** A value that the operator must supply, and its placeholder. */
     public record Input(String placeholder, String description) {}
 }

@@ -3,15 +3,15 @@ package dev.rappel.engine.module;
 import java.util.Optional;
 
 /**
- * The user whose rights something runs with on a host.
+ * The user that a command runs as on a host.
  *
- * @param user the user to become there; empty for the one that logs in
+ * @param user the user to become; empty for the login user
  */
 public record RunAs(Optional<String> user) {
-    /** The user that logs in. */
+    /** The login user. */
     public static final RunAs LOGIN = new RunAs(Optional.empty());
 
-    /** Another user. */
+    /** Runs as the given user, through sudo if necessary. */
     public static RunAs of(String user) {
         return new RunAs(Optional.of(user));
     }

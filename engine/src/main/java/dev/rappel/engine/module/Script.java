@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * A POSIX sh script for a host.
+ * A POSIX sh script to run on a host.
  *
- * <p>What differs from call to call goes into {@code parameters} ({@code $1}, {@code $2}, …) and
- * {@code environment}, never into the text: nothing a user wrote is ever parsed by a shell. A value
- * that is {@link Value.Secret} reaches the script all the same and is masked in every record of it.
+ * <p>Variable data goes into {@code parameters} ({@code $1}, {@code $2}, …) and {@code
+ * environment}, never into the script text, so user input is never parsed by a shell. A {@link
+ * Value.Secret} is passed to the script in clear text and masked wherever it is recorded.
  *
- * @param text the script; runs with {@code LC_ALL=C}, a known PATH and no terminal
+ * @param text the script; runs with {@code LC_ALL=C}, a fixed PATH and no terminal
  * @param parameters scalars or secrets
  * @param environment variables for this script only
- * @param deadline how long it may run before it is ended and counted as failed
+ * @param deadline the timeout after which it is killed and counts as failed
  * @param impact what it may do to the host
  */
 public record Script(
@@ -28,8 +28,8 @@ public record Script(
         Impact impact) {
 
     /**
-     * A shell variable that may hold what {@code id} prints, where a script names it: {@code
-     * ${rappel_id:-$(id)}}. Many tasks want to know that, and each process takes its time.
+     * A shell variable that may cache the output of {@code id}, which many tasks need. Scripts use
+     * it as {@code ${rappel_id:-$(id)}} to save a process.
      */
     public static final String ID = "rappel_id";
 
@@ -38,27 +38,26 @@ public record Script(
         /** May change anything. */
         Impact ANY = new Any();
 
-        /** Only reads. */
+        /** Read-only. */
         Impact NONE = new None();
 
         /** May change anything. */
         record Any() implements Impact {}
 
-        /** Only reads. */
+        /** Read-only. */
         record None() implements Impact {}
 
         /**
-         * Only reads, and its answer serves all who ask the same, until something that may change
-         * the host runs there.
+         * Read-only, with a result that is cached until something may have modified the host.
          *
-         * @param question what is asked: scripts with an equal one, for the same user, may get each
-         *     other's answer whatever their text
-         * @param age how old an answer may be to do for this script; zero when it must be a new one
+         * @param question the cache key: scripts with the same key and user may share a result,
+         *     whatever their text
+         * @param age the maximum age of a cached result; zero forces a new run
          */
         record Shared(String question, Duration age) implements Impact {}
     }
 
-    /** A script that may change anything. */
+    /** Creates a script that may change anything. */
     public Script(
             String text,
             List<Value> parameters,
@@ -67,7 +66,7 @@ public record Script(
         this(text, parameters, environment, deadline, Impact.ANY);
     }
 
-    /** The same script, of which it is known what it does. */
+    /** Returns a copy with the given impact. */
     public Script having(Impact known) {
         return new Script(text, parameters, environment, deadline, known);
     }
@@ -76,11 +75,11 @@ public record Script(
         parameters = List.copyOf(parameters);
         environment = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(environment));
         if (deadline.isNegative() || deadline.isZero()) {
-            throw new IllegalArgumentException("a script needs time to run: " + deadline);
+            throw new IllegalArgumentException("the script timeout must be positive: " + deadline);
         }
     }
 
-    /** A script without environment of its own. */
+    /** Creates a script without environment variables. */
     public static Script of(String text, Duration deadline, Value... parameters) {
         return new Script(text, List.of(parameters), new LinkedHashMap<>(), deadline);
     }

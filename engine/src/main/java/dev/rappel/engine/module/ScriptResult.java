@@ -6,25 +6,25 @@ import java.util.stream.Stream;
 /**
  * The result of a script.
  *
- * @param status its exit status, 0 to 255; 128 + n where signal n ended it
- * @param out what it printed on standard output, as UTF-8, bytes that are not UTF-8 replaced
- * @param err what it printed on standard error
+ * @param status its exit status, 0 to 255; 128 + n if it was killed by signal n
+ * @param out its stdout, decoded as UTF-8 with invalid bytes replaced
+ * @param err its stderr
  */
 public record ScriptResult(int status, String out, String err) {
-    private static final int LAST = 20;
+    private static final int MAX_EVIDENCE_LINES = 20;
 
     public boolean ok() {
         return status == 0;
     }
 
-    /** All printed lines, errors after output, blank lines left out. */
+    /** Returns the non-blank lines of stdout, then of stderr. */
     public List<String> lines() {
         return Stream.concat(out.lines(), err.lines()).filter(l -> !l.isBlank()).toList();
     }
 
-    /** The last of {@link #lines}, as evidence in a failure. */
+    /** Returns the tail of {@link #lines}, as evidence for a failure. */
     public List<String> lastLines() {
         List<String> lines = lines();
-        return lines.subList(Math.max(0, lines.size() - LAST), lines.size());
+        return lines.subList(Math.max(0, lines.size() - MAX_EVIDENCE_LINES), lines.size());
     }
 }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A component of a module's arguments that says how to reach a service. A plan with such a task is
- * bound to the identity of that service on each host of the task's play.
+ * A component of a module's arguments that specifies how to reach a service. A plan with such a
+ * task is bound to the identity of that service on each host of the task's play.
  */
 public interface ServiceClient {
     /** Queries the identity of the service on a host; changes nothing. */

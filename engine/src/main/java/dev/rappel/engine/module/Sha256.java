@@ -10,7 +10,7 @@ import java.security.Provider;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** SHA-256 as {@code sha256sum} writes it. */
+/** Computes SHA-256 hashes in the hex format of {@code sha256sum}. */
 public final class Sha256 {
     private static final int BUFFER = 1 << 16;
 
@@ -20,7 +20,7 @@ public final class Sha256 {
         return HexFormat.of().formatHex(digest().digest(bytes));
     }
 
-    /** Reads the file as it is now. */
+    /** Hashes the file's current content, without caching. */
     public static String of(Path file) throws IOException {
         if (Files.size(file) > BUFFER) {
             Optional<Provider> _ = NativeCrypto.get();
@@ -39,7 +39,7 @@ public final class Sha256 {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JDK provides SHA-256", e);
         }
     }
 }

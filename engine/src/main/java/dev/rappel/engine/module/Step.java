@@ -1,10 +1,10 @@
 package dev.rappel.engine.module;
 
-/** The smallest thing done to a host, as data. */
+/** The smallest unit of work on a host, represented as data. */
 public sealed interface Step {
-    /** A script that must end with status 0. */
+    /** Runs a script, which must exit with status 0. */
     record Run(Script script) implements Step {}
 
-    /** A file put in place. */
+    /** Uploads a file. */
     record Put(Upload upload) implements Step {}
 }

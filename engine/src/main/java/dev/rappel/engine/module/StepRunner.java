@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Runs the steps of acts and of their rollbacks. */
 public final class StepRunner {
-    private static final List<String> REFUSALS =
+    private static final List<String> PERMISSION_ERRORS =
             List.of(
                     "Permission denied",
                     "Operation not permitted",
@@ -15,11 +15,10 @@ public final class StepRunner {
     private StepRunner() {}
 
     /**
-     * Runs steps in their order.
+     * Runs steps in order.
      *
-     * @param what did not happen when one of them fails, such as {@code /etc/app.conf was not
-     *     changed}
-     * @throws Failure of kind FAILED with the first step that fails
+     * @param what the failure summary, such as {@code /etc/app.conf was not changed}
+     * @throws Failure of kind FAILED at the first step that fails
      */
     public static void run(HostAccess host, String what, List<Step> steps)
             throws Failure, InterruptedException {
@@ -31,7 +30,7 @@ public final class StepRunner {
         }
     }
 
-    /** Runs one step; a file that was put in place gives an empty result. */
+    /** Runs one step; an upload returns an empty result. */
     public static ScriptResult run(HostAccess host, Step step)
             throws Failure, InterruptedException {
         return switch (step) {
@@ -43,18 +42,19 @@ public final class StepRunner {
         };
     }
 
-    /** The failure of a script, with the last line that it printed as the reason. */
+    /** Builds the failure for a script, using its last output line as the cause. */
     public static Failure failure(String what, ScriptResult result) {
         List<String> lines = result.lastLines();
         Failure failure =
                 Failure.of(Failure.Kind.FAILED, what)
                         .why(
                                 lines.isEmpty()
-                                        ? "a script ended with status " + result.status()
+                                        ? "a script exited with status " + result.status()
                                         : lines.getLast())
                         .evidence(lines);
         boolean refused =
-                lines.stream().anyMatch(line -> REFUSALS.stream().anyMatch(line::contains));
+                lines.stream()
+                        .anyMatch(line -> PERMISSION_ERRORS.stream().anyMatch(line::contains));
         return refused ? failure.help("add `become: true` to the task") : failure;
     }
 }

@@ -3,30 +3,30 @@ package dev.rappel.engine.module;
 import java.util.Optional;
 
 /**
- * A file that must stand on a host.
+ * A file to install on a host.
  *
- * <p>It goes up beside its target under a temporary name, is made durable, compared by its hash and
- * renamed into place; content that the host already has is not sent again.
+ * <p>It is uploaded under a temporary name next to its target, synced, verified and renamed into
+ * place. Content that the host already has is not sent again.
  *
- * @param content where the bytes come from
+ * @param content the file's content
  * @param target the absolute path on the host
  * @param mode permission bits in octal without a leading zero, such as {@code 644}
  * @param owner {@code user} or {@code user:group}; empty for the user the task runs as
- * @param differs whether the host was just seen not to have this content, and need not be asked
- *     again; true only of what is done right after that look
+ * @param differs whether the host's content was just observed to differ, so the check can be
+ *     skipped; valid only immediately after that observation
  */
 public record Upload(
         FileContent content, String target, String mode, Optional<String> owner, boolean differs) {
     /**
-     * Root's folder on a host for files that are sent before their task comes, each named by its
-     * SHA-256. What lies here is not sent again.
+     * The root-owned directory on a host for files that are prefetched ahead of their task, each
+     * named by its SHA-256. Files found here are not sent again.
      */
     public static final String EARLY = "/var/lib/rappel/early";
 
-    /** Bytes; below that, there is nothing to gain by sending a file early. */
+    /** The size in bytes below which prefetching gains nothing. */
     public static final long LARGE = 4 * 1024 * 1024;
 
-    /** One of which nothing is known. */
+    /** Creates an upload that first checks the existing file. */
     public Upload(FileContent content, String target, String mode, Optional<String> owner) {
         this(content, target, mode, owner, false);
     }
@@ -37,12 +37,12 @@ public record Upload(
         }
     }
 
-    /** The same content, on its way to where it waits for this one. */
+    /** Returns the upload that prefetches this content into {@link #EARLY}. */
     public Upload early() {
         return new Upload(content, EARLY + "/" + content.sha256(), "600", Optional.empty());
     }
 
-    /** Whether no task waits for it yet. */
+    /** Whether this is a prefetch, for which no task is waiting yet. */
     public boolean isEarly() {
         return target.startsWith(EARLY + "/");
     }

@@ -1,17 +1,17 @@
 /**
- * The interface of task modules: their declaration, and the four operations by which the engine
- * plans and runs them.
+ * The API for task modules: their declaration, and the four operations with which the engine plans
+ * and runs them.
  *
- * <p>A module declares itself with a {@link dev.rappel.engine.module.ModuleSpec}: its name, its
- * arguments, what it returns and what facts it publishes. That alone is enough to check playbooks.
- * What it does is a {@link dev.rappel.engine.module.Module}: observe, diff, act, undo. Everything
- * that passes between the operations is data, so that a plan can be saved, a change can be
- * journalled before it is begun, and a module can be written in another language than Java.
+ * <p>A {@link dev.rappel.engine.module.ModuleSpec} declares a module's name, arguments, results and
+ * facts, which is enough to validate playbooks. A {@link dev.rappel.engine.module.Module}
+ * implements it: observe, diff, act and undo. The operations exchange only data, so that a plan can
+ * be saved, a change can be journalled before it starts, and a module can be written in a language
+ * other than Java.
  *
- * <p>Files pass between them by what they hold: the SHA-256 of those here and on hosts is told here
- * too, with what makes that quick and the place where it is remembered.
+ * <p>Files are identified by content, so this package also computes and caches the SHA-256 of local
+ * and remote files.
  *
- * <p>Must not know playbooks, inventories, expressions, templates or SSH. No module is named here.
+ * <p>Must not depend on playbooks, inventories, expressions, templates, SSH or specific modules.
  */
 @NullMarked
 package dev.rappel.engine.module;

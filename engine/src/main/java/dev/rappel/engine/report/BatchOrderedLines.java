@@ -10,14 +10,12 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /**
- * Puts what is told of hosts side by side into the order of their batch, whoever answered first:
- * two runs that did the same then read the same. The first host's lines are never held back, the
- * others' until the task has ended on all.
+ * Orders the output of concurrent hosts by their position in the batch, so that identical runs
+ * print identical logs. The first host's lines are printed immediately; the others are buffered
+ * until the task has finished on all hosts.
  */
 final class BatchOrderedLines {
-    /**
-     * The waiting lines of a batch: those of its present task, by the host's place in the batch.
-     */
+    /** The buffered lines of a batch's current task, by host position. */
     private static final class Held {
         private final List<String> hosts;
         private final TreeMap<Integer, List<String>> lines = new TreeMap<>();
@@ -36,36 +34,38 @@ final class BatchOrderedLines {
 
     private final SequencedMap<String, Held> byHost = new LinkedHashMap<>();
 
-    /** The lines that can be written now that this has happened, which would give those lines. */
-    List<String> lines(Event event, List<String> fresh) {
+    /** Takes an event and its lines, and returns the lines that are now ready to print. */
+    List<String> lines(Event event, List<String> newLines) {
         return switch (event) {
             case Event.BatchStarted batch -> {
                 Held held = new Held(batch.hosts());
                 batch.hosts().forEach(h -> byHost.put(h, held));
-                yield fresh;
+                yield newLines;
             }
-            case Event.TaskStarted(var _, Event.TaskPlace place) -> with(begins(place), fresh);
+            case Event.TaskStarted(var _, Event.TaskPlace place) ->
+                    concat(onTaskStarted(place), newLines);
             case Event.TaskEnded(var _, Event.TaskPlace place, var _, var _, var _) ->
-                    later(place.host(), fresh);
+                    buffer(place.host(), newLines);
             case Event.Message(var _, Event.TaskPlace place, var _, var _) ->
-                    later(place.host(), fresh);
+                    buffer(place.host(), newLines);
             case Event.GuardAsked(var _, Event.TaskPlace place, var _, var _) ->
-                    later(place.host(), fresh);
+                    buffer(place.host(), newLines);
             case Event.BatchEnded batch -> {
                 List<String> before = release(batch.hosts());
                 batch.hosts().forEach(byHost::remove);
-                yield with(before, fresh);
+                yield concat(before, newLines);
             }
             case Event.UndoStarted(var _, String host, int _) ->
-                    with(release(List.of(host)), fresh);
-            case Event.HostLost(var _, String host, var _) -> with(release(List.of(host)), fresh);
+                    concat(release(List.of(host)), newLines);
+            case Event.HostLost(var _, String host, var _) ->
+                    concat(release(List.of(host)), newLines);
             case Event.BackgroundEnded _, Event.RunEnded _ ->
-                    with(release(List.copyOf(byHost.keySet())), fresh);
-            default -> fresh;
+                    concat(release(List.copyOf(byHost.keySet())), newLines);
+            default -> newLines;
         };
     }
 
-    private List<String> begins(Event.TaskPlace place) {
+    private List<String> onTaskStarted(Event.TaskPlace place) {
         Held held = byHost.get(place.host());
         if (held == null || held.task == place.task()) {
             return List.of();
@@ -74,13 +74,13 @@ final class BatchOrderedLines {
         return held.release();
     }
 
-    private List<String> later(String host, List<String> fresh) {
+    private List<String> buffer(String host, List<String> newLines) {
         Held held = byHost.get(host);
         int place = held == null ? 0 : held.hosts.indexOf(host);
         if (held == null || place <= 0) {
-            return fresh;
+            return newLines;
         }
-        held.lines.computeIfAbsent(place, _ -> new ArrayList<>()).addAll(fresh);
+        held.lines.computeIfAbsent(place, _ -> new ArrayList<>()).addAll(newLines);
         return List.of();
     }
 
@@ -94,12 +94,12 @@ final class BatchOrderedLines {
         return all;
     }
 
-    private static List<String> with(List<String> before, List<String> fresh) {
+    private static List<String> concat(List<String> before, List<String> newLines) {
         if (before.isEmpty()) {
-            return fresh;
+            return newLines;
         }
         List<String> all = new ArrayList<>(before);
-        all.addAll(fresh);
+        all.addAll(newLines);
         return all;
     }
 }

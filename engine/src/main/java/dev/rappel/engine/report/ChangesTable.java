@@ -16,21 +16,21 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The changes that a run made; those that were the same on several hosts stand there once. */
+/** The changes that a run made. Identical changes on several hosts are listed once. */
 final class ChangesTable {
     record Change(String task, String subject, String text, List<Difference> difference) {}
 
     record Difference(List<Line> lines) {}
 
     /**
-     * @param tone its class in the page's style sheet
+     * @param tone the CSS class
      */
     record Line(String tone, String text) {}
 
     /**
-     * The changes of a task that were made on the same hosts.
+     * The changes that one task made on the same set of hosts.
      *
-     * @param rolledBack the hosts on which they did not stay
+     * @param rolledBack the hosts on which they were rolled back
      */
     record Row(
             String task,
@@ -46,7 +46,7 @@ final class ChangesTable {
     private final List<String> hosts;
 
     /**
-     * @param hosts in the order in which they are named
+     * @param hosts all hosts, in display order
      */
     ChangesTable(List<String> hosts, List<Event> events) {
         this.hosts = List.copyOf(hosts);
@@ -78,12 +78,12 @@ final class ChangesTable {
 
     private Change change(Event.ActEnded e) {
         List<Act> acts = e.remedy() ? List.of() : planned.getOrDefault(e.place(), List.of());
-        // Only the change itself was told with what it changes line by line.
+        // Only the ChangeStarted event carries the diff.
         Act act = e.number() < acts.size() ? acts.get(e.number()) : e.act();
         return new Change(e.place().title(), act.subject(), act.description(), difference(act));
     }
 
-    /** At most one. */
+    /** Returns the act's diff as a list of zero or one elements. */
     private static List<Difference> difference(Act act) {
         return act
                 .difference()

@@ -18,48 +18,45 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Text about events that have happened: the lines that stay. A view that shows what is under way
- * shows that by itself.
- */
+/** Renders events as permanent log lines. Live progress is left to the views. */
 public final class EventText {
-    private static final int WIDEST_HOST = 24;
+    private static final int MAX_HOST_WIDTH = 24;
 
-    /** The length from which a text that was the same on another host is not repeated. */
-    private static final int LONG = 160;
+    /** Descriptions longer than this are not repeated for each host. */
+    private static final int MAX_REPEATED_LENGTH = 160;
 
     private final OutputSanitizer style;
-    private final boolean all;
+    private final boolean verbose;
     private final FailureText failures;
 
-    /** The acts of a turn, told at its end. */
+    /** The acts of each running task, printed when it finishes. */
     private final Map<TaskPlace, Set<String>> acts = new HashMap<>();
 
-    /** Long texts, with the host on which each was told. */
-    private final Map<String, String> lengthy = new HashMap<>();
+    /** Long descriptions, mapped to the host for which each was first printed. */
+    private final Map<String, String> longDescriptions = new HashMap<>();
 
-    /** Failures that were told in full already. */
-    private final Set<String> told = new HashSet<>();
+    /** Failures that were already printed in full. */
+    private final Set<String> reported = new HashSet<>();
 
     /** The first play that changed something on a host, by host. */
     private final Map<String, Integer> changed = new HashMap<>();
 
-    /** The places of tasks without a name, by play and task. */
+    /** The source locations of unnamed tasks, by play and task number. */
     private final Map<List<Integer>, String> unnamed = new HashMap<>();
 
     private int play;
     private int hostWidth;
 
     /**
-     * @param all whether what stays as it is, is skipped or is begun is told too
+     * @param verbose whether to also print unchanged and skipped tasks and batch progress
      */
-    public EventText(OutputSanitizer style, boolean all) {
+    public EventText(OutputSanitizer style, boolean verbose) {
         this.style = style;
-        this.all = all;
+        this.verbose = verbose;
         this.failures = new FailureText(style);
     }
 
-    /** The lines that tell it; none for what only matters while it lasts. */
+    /** Returns the lines for an event; none for transient events. */
     public List<String> lines(Event event) {
         return switch (event) {
             case Event.RunStarted started -> started(started);
@@ -69,9 +66,11 @@ public final class EventText {
             }
             case Event.OrderDecided order -> order(order);
             case Event.BatchStarted batch ->
-                    all ? List.of(part(batch.part()) + "next: " + names(batch.hosts())) : List.of();
+                    verbose
+                            ? List.of(part(batch.part()) + "next: " + names(batch.hosts()))
+                            : List.of();
             case Event.BatchEnded batch ->
-                    all && batch.well()
+                    verbose && batch.well()
                             ? List.of(
                                     "done: "
                                             + names(batch.hosts())
@@ -79,7 +78,7 @@ public final class EventText {
                                             + OutputSanitizer.time(batch.took()))
                             : List.of();
             case Event.Message(var _, TaskPlace place, String text, int verbosity) ->
-                    verbosity <= (all ? 1 : 0) ? message(place, text) : List.of();
+                    verbosity <= (verbose ? 1 : 0) ? message(place, text) : List.of();
             case Event.GuardAsked guarded -> guarded(guarded);
             case Event.ActEnded ended -> remember(ended);
             case Event.TaskEnded ended -> ended(ended);
@@ -103,11 +102,10 @@ public final class EventText {
             case Event.StopRequested _ ->
                     List.of(
                             mark(Ink.WARNING, "▸")
-                                    + "stopping: finishing the current step, starting nothing new"
-                                    + " (Ctrl-C again stops at once)");
+                                    + "stopping: finishing the current step (press Ctrl-C again to stop immediately)");
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
-            case Event.BackgroundEnded beside -> beside(beside);
-            case Event.RunEnded ended -> new RunSummaryText(style, told).lines(ended);
+            case Event.BackgroundEnded background -> backgroundEnded(background);
+            case Event.RunEnded ended -> new RunSummaryText(style, reported).lines(ended);
             case Event.TaskStarted _,
                     Event.Progress _,
                     Event.ChangeStarted _,
@@ -133,7 +131,7 @@ public final class EventText {
         }
         hostWidth =
                 Math.min(
-                        WIDEST_HOST,
+                        MAX_HOST_WIDTH,
                         started.plan().plays().stream()
                                 .flatMap(p -> p.hosts().stream())
                                 .mapToInt(h -> OutputSanitizer.width(plain(h)))
@@ -179,7 +177,7 @@ public final class EventText {
         String about = plain(guarded.act().subject());
         return switch (guarded.verdict()) {
             case GuardVerdict.Allowed allowed ->
-                    all
+                    verbose
                             ? List.of(mark(Ink.FAINT, "=") + head + about + " may be interrupted")
                             : List.of();
             case GuardVerdict.Denied denied ->
@@ -190,11 +188,11 @@ public final class EventText {
     private List<String> remember(Event.ActEnded ended) {
         Act act = ended.act();
         if (act.kind().changes()) {
-            // The plan says it with a sign; a log is read without the plan.
-            String gone = act.kind() == Act.Kind.REMOVE ? "removed: " : "";
+            // A plan marks removals with a symbol, but the log must be readable on its own.
+            String prefix = act.kind() == Act.Kind.REMOVE ? "removed: " : "";
             // Repeated attempts are shown once.
             acts.computeIfAbsent(ended.place(), _ -> new LinkedHashSet<>())
-                    .add((plain(act.subject()) + "  " + gone + plain(act.description())).strip());
+                    .add((plain(act.subject()) + "  " + prefix + plain(act.description())).strip());
         }
         return List.of();
     }
@@ -218,32 +216,32 @@ public final class EventText {
                                                     : note)
                                     + took);
             case SAME ->
-                    all || !note.isEmpty()
+                    verbose || !note.isEmpty()
                             ? List.of(mark(Ink.ADDED, "=") + place(place) + tail(note) + took)
                             : List.of();
             case SKIPPED ->
-                    all
+                    verbose
                             ? List.of(
                                     style.paint(
                                             Ink.FAINT,
                                             mark(Ink.FAINT, "-") + place(place) + tail(note)))
                             : List.of();
-            // The failure itself was told, with its reasons.
+            // Already printed for TaskFailed.
             case FAILED -> List.of();
         };
     }
 
     private String done(TaskPlace place, String acts) {
-        if (acts.length() <= LONG) {
+        if (acts.length() <= MAX_REPEATED_LENGTH) {
             return acts;
         }
-        String first = lengthy.putIfAbsent(place.title() + acts, place.host());
-        return first == null || first.equals(place.host()) ? acts : "as on " + plain(first);
+        String first = longDescriptions.putIfAbsent(place.title() + acts, place.host());
+        return first == null || first.equals(place.host()) ? acts : "same as " + plain(first);
     }
 
     private List<String> failed(TaskPlace place, Failure failure) {
         acts.remove(place);
-        told.add(failure.what());
+        reported.add(failure.what());
         List<String> lines = new ArrayList<>();
         Optional<String> where =
                 Optional.ofNullable(unnamed.get(List.of(place.play(), place.task())));
@@ -255,9 +253,9 @@ public final class EventText {
         return lines;
     }
 
-    /** A task that was lost with its host has told it already. */
+    /** Reports a lost host, unless a failed task has already printed the same failure. */
     private List<String> lost(String host, Failure failure) {
-        if (!told.add(failure.what())) {
+        if (!reported.add(failure.what())) {
             return List.of();
         }
         String who = failure.what().startsWith(host) ? "" : plain(host) + ": ";
@@ -276,7 +274,9 @@ public final class EventText {
                             + ended.left().stream()
                                     .map(title -> "\"" + plain(title) + "\"")
                                     .reduce((a, b) -> a + " and " + b)
-                                    .map(t -> ", but for what " + t + " did until it failed")
+                                    .map(t ->
+                                            ", except for the partial changes of the failed task "
+                                                    + t)
                                     .orElse("")
                             + took);
         }
@@ -286,10 +286,10 @@ public final class EventText {
         return lines;
     }
 
-    private List<String> beside(Event.BackgroundEnded beside) {
+    private List<String> backgroundEnded(Event.BackgroundEnded background) {
         List<String> lines = new ArrayList<>();
-        String lead = " " + style.paint(Ink.BOLD, beside.name()) + "  ";
-        for (String line : beside.summary()) {
+        String lead = " " + style.paint(Ink.BOLD, background.name()) + "  ";
+        for (String line : background.summary()) {
             lines.add(lead + style.line(line));
             lead = " ".repeat(OutputSanitizer.width(lead));
         }
@@ -300,7 +300,7 @@ public final class EventText {
         return host(place.host()) + "  " + plain(place.title());
     }
 
-    /** The text behind a title. */
+    /** Returns the suffix for a title. */
     private static String tail(String text) {
         return text.isEmpty() ? "" : ": " + text;
     }
@@ -310,7 +310,7 @@ public final class EventText {
     }
 
     private String host(String host) {
-        return OutputSanitizer.pad(style.cut(plain(host), WIDEST_HOST), hostWidth);
+        return OutputSanitizer.pad(style.cut(plain(host), MAX_HOST_WIDTH), hostWidth);
     }
 
     private String names(List<String> hosts) {

@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** A failure as a person reads it: what, why, the evidence, the way out; never a stack trace. */
+/** Renders a failure as its summary, cause, evidence and help. Never prints a stack trace. */
 public final class FailureText {
-    private static final int MOST_EVIDENCE = 40;
+    private static final int MAX_EVIDENCE_LINES = 40;
 
     private final OutputSanitizer style;
 
@@ -18,30 +18,30 @@ public final class FailureText {
     }
 
     /**
-     * @param lead stands before the first line, such as {@code "h2: "}
+     * @param lead a prefix for the first line, such as {@code "h2: "}
      */
     public List<String> lines(String lead, Failure failure) {
         List<String> lines = new ArrayList<>();
         lines.add(style.paint(TerminalCapabilities.Ink.BOLD, lead + failure.what()));
-        hanging("  why:  ", failure.why(), lines);
+        addIndented("  why:  ", failure.why(), lines);
         List<String> evidence = failure.evidence();
-        int skipped = Math.max(0, evidence.size() - MOST_EVIDENCE);
+        int skipped = Math.max(0, evidence.size() - MAX_EVIDENCE_LINES);
         if (skipped > 0) {
-            lines.add(style.text("        | … " + skipped + " lines before"));
+            lines.add(style.text("        | … " + skipped + " earlier lines"));
         }
         evidence.stream().skip(skipped).forEach(line -> lines.add("        | " + style.text(line)));
-        hanging("  help: ", failure.help(), lines);
+        addIndented("  help: ", failure.help(), lines);
         return lines;
     }
 
-    /** Failures of many hosts: those that fail for the same reason stand together. */
+    /** Renders the failures of several hosts, grouping those with the same cause. */
     public List<String> together(SequencedMap<String, Failure> byHost) {
         if (byHost.size() == 1) {
             return lines("", byHost.firstEntry().getValue());
         }
         SequencedMap<List<String>, SequencedMap<String, Failure>> groups = new LinkedHashMap<>();
         byHost.forEach((host, failure) ->
-                groups.computeIfAbsent(sort(host, failure), _ -> new LinkedHashMap<>())
+                groups.computeIfAbsent(groupKey(host, failure), _ -> new LinkedHashMap<>())
                         .put(host, failure));
         List<String> lines = new ArrayList<>();
         groups.values()
@@ -49,12 +49,12 @@ public final class FailureText {
                         lines.addAll(
                                 group.size() == 1
                                         ? lines("", group.firstEntry().getValue())
-                                        : alike(group)));
+                                        : groupLines(group)));
         return lines;
     }
 
-    /** One line for each host; what is the same for all is said once, below them. */
-    private List<String> alike(SequencedMap<String, Failure> group) {
+    /** Prints one line per host, followed once by the parts that they share. */
+    private List<String> groupLines(SequencedMap<String, Failure> group) {
         List<String> lines = new ArrayList<>();
         lines.add(
                 style.text(
@@ -69,27 +69,27 @@ public final class FailureText {
         failures.forEach(
                 f -> lines.add(style.paint(TerminalCapabilities.Ink.BOLD, "- " + f.what())));
         Failure first = failures.getFirst();
-        hanging("  why:  ", first.why(), lines);
+        addIndented("  why:  ", first.why(), lines);
         first.evidence().forEach(line -> lines.add("        | " + style.text(line)));
         boolean sameHelp = failures.stream().map(Failure::help).distinct().count() == 1;
-        hanging(
+        addIndented(
                 "  help: ",
                 sameHelp || first.help().isEmpty()
                         ? first.help()
-                        : first.help() + "; the others likewise",
+                        : first.help() + "; likewise for the other hosts",
                 lines);
         return lines;
     }
 
-    /** The parts of a failure that are not the host's own. */
-    private static List<String> sort(String host, Failure failure) {
+    /** Returns the grouping key: the parts of a failure that are not specific to its host. */
+    private static List<String> groupKey(String host, Failure failure) {
         return List.of(
                 failure.what().replace(host, "").replaceAll("[0-9.:]+", ""),
                 failure.kind().name(),
                 String.valueOf(failure.evidence().size()));
     }
 
-    private void hanging(String head, String text, List<String> lines) {
+    private void addIndented(String head, String text, List<String> lines) {
         String lead = head;
         for (String line : text.lines().toList()) {
             lines.add(lead + style.text(line));

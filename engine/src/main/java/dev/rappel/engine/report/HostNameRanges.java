@@ -7,31 +7,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names of many hosts in few words: names that count up become a range as inventories write it,
- * {@code web[01:20]}.
+ * Abbreviates consecutively numbered host names as inventory ranges, such as {@code web[01:20]}.
  */
 final class HostNameRanges {
     private static final Pattern NUMBERED = Pattern.compile("(.*?)([0-9]+)([^0-9]*)");
-    private static final int WORTH_A_RANGE = 4;
+    private static final int MIN_RANGE_SIZE = 4;
 
     private HostNameRanges() {}
 
     static String brief(List<String> hosts) {
-        List<String> words = new ArrayList<>();
+        List<String> parts = new ArrayList<>();
         int at = 0;
         while (at < hosts.size()) {
             int end = at + 1;
             while (end < hosts.size() && follows(hosts.get(end - 1), hosts.get(end))) {
                 end++;
             }
-            if (end - at >= WORTH_A_RANGE) {
-                words.add(range(hosts.get(at), hosts.get(end - 1)));
+            if (end - at >= MIN_RANGE_SIZE) {
+                parts.add(range(hosts.get(at), hosts.get(end - 1)));
             } else {
-                words.addAll(hosts.subList(at, end));
+                parts.addAll(hosts.subList(at, end));
             }
             at = end;
         }
-        return String.join(" ", words);
+        return String.join(" ", parts);
     }
 
     private static boolean follows(String before, String name) {

@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The timeline of one host. What an act interrupts is back when the act has ended, or once it is
+ * The timeline of one host. A service counts as interrupted until the disrupting act finishes or is
  * rolled back.
  */
 final class HostTimeline {
-    /** An interruption that is not over. */
+    /** An ongoing interruption. */
     private record Interruption(Instant since, String act) {}
 
     private final TimeAxis axis;
     private final List<Bar> tasks = new ArrayList<>();
-    private final List<Bar> over = new ArrayList<>();
+    private final List<Bar> overlays = new ArrayList<>();
     private final Map<Event.TaskPlace, String> interrupting = new HashMap<>();
     private Optional<Interruption> down = Optional.empty();
     private Duration interrupted = Duration.ZERO;
@@ -47,7 +47,7 @@ final class HostTimeline {
 
     void back(Instant at) {
         down.ifPresent(d -> {
-            over.add(axis.bar("stop", d.since(), at, d.act()));
+            overlays.add(axis.bar("stop", d.since(), at, d.act()));
             interrupted = interrupted.plus(Duration.between(d.since(), at));
         });
         down = Optional.empty();
@@ -57,7 +57,7 @@ final class HostTimeline {
         undoing = at;
     }
 
-    /** To take an interruption back interrupts once more. */
+    /** Rolling back a disruptive act interrupts the service again. */
     void undo(Event.UndoStepStarted e) {
         if (interrupting.containsKey(e.place())) {
             stopped(e.at(), e.place(), interrupting.get(e.place()));
@@ -68,10 +68,10 @@ final class HostTimeline {
         if (e.stuck().isEmpty()) {
             back(e.at());
         }
-        over.add(axis.bar("undo", undoing, e.at(), "rollback"));
+        overlays.add(axis.bar("undo", undoing, e.at(), "rollback"));
     }
 
-    /** Its row, which leaves nothing open. */
+    /** Returns the host's row, closing any ongoing interruption at the end of the axis. */
     TimeAxis.Row row() {
         String note =
                 down.map(d -> "interrupted since " + axis.clock(d.since()))
@@ -80,7 +80,7 @@ final class HostTimeline {
                                         ? ""
                                         : "interrupted for " + OutputSanitizer.time(interrupted));
         back(axis.end());
-        // Later ones lie on top.
-        return new TimeAxis.Row(note, Stream.concat(tasks.stream(), over.stream()).toList());
+        // Later bars are drawn on top.
+        return new TimeAxis.Row(note, Stream.concat(tasks.stream(), overlays.stream()).toList());
     }
 }

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A run as one HTML page without outside references, to be attached to a ticket. All text in it is
- * escaped by the template, {@code report.html}, whose names are the components of the records here.
+ * Renders a run as a self-contained HTML page that can be attached to a ticket. The template,
+ * {@code report.html}, escapes all text and refers to the components of the records below by name.
  */
 public final class HtmlReport {
     private static final String TEMPLATE = "report.html";
@@ -44,7 +44,7 @@ public final class HtmlReport {
     }
 
     /**
-     * @param zone whose time is shown
+     * @param zone the time zone for timestamps
      */
     public static String of(RecordedRun run, ZoneId zone) {
         return new HtmlReport(run, zone).html();
@@ -72,7 +72,7 @@ public final class HtmlReport {
             String what, List<String> why, List<String> help, List<String> evidence) {}
 
     /**
-     * @param timeline its timeline; none where nothing was done
+     * @param timeline empty if no task ran on the host
      */
     private record HostRow(
             String name, String status, String tone, String tasks, List<TimeAxis.Row> timeline) {}
@@ -124,11 +124,13 @@ public final class HtmlReport {
                 new SeriesChart(timeline).of(run.events()),
                 new ChangesTable(run.hosts().stream().map(HostSummary::host).toList(), run.events())
                         .rows(timeline),
-                some(decisions()).map(Decisions::new).stream().toList(),
+                nonEmpty(decisions()).map(Decisions::new).stream().toList(),
                 log());
     }
 
-    /** The playbooks by their names alone; where they lie stands below. */
+    /**
+     * Returns the playbook names without their paths, which appear in the command below the title.
+     */
     private String title() {
         return run.plan().asked().playbooks().stream()
                 .map(file ->
@@ -136,7 +138,7 @@ public final class HtmlReport {
                 .collect(Collectors.joining(", "));
     }
 
-    private static <T> Optional<List<T>> some(List<T> list) {
+    private static <T> Optional<List<T>> nonEmpty(List<T> list) {
         return Optional.of(list).filter(l -> !l.isEmpty());
     }
 
@@ -153,12 +155,11 @@ public final class HtmlReport {
     }
 
     private static HostRow host(HostSummary host, Map<String, TimeAxis.Row> rows) {
-        boolean well =
-                host.standing() == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
+        boolean ok = host.standing() == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
         return new HostRow(
                 host.host(),
                 RunSummaryText.words(host.standing()),
-                well ? "" : "bad",
+                ok ? "" : "bad",
                 RunSummaryText.counts(host.changed(), host.same(), host.skipped()),
                 Optional.ofNullable(rows.get(host.host())).stream().toList());
     }
@@ -187,14 +188,14 @@ public final class HtmlReport {
         return decisions;
     }
 
-    /** The lines that a terminal showed, but for those that stand elsewhere on the page. */
+    /** Returns the terminal log, without the lines that appear elsewhere on the page. */
     private List<LogLine> log() {
         EventText text =
                 new EventText(
                         new OutputSanitizer(TerminalCapabilities.PLAIN, new KnownSecrets()), false);
         List<LogLine> log = new ArrayList<>();
         for (Event event : run.events()) {
-            // Deep indents are for wide terminals.
+            // Reduce the deep indentation meant for wide terminals.
             String lines =
                     String.join("\n", text.lines(event)).strip().replaceAll("(?m)^ {3,}", "  ");
             boolean elsewhere =

@@ -7,29 +7,29 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * Makes text fit for the place where it is printed: without secrets, control codes or characters
- * that cannot be shown.
+ * Prepares text for output by masking secrets and replacing control codes and characters that
+ * cannot be displayed.
  *
- * @param look what the place of printing can show
- * @param secrets what must not be shown there
+ * @param look the capabilities of the output device
+ * @param secrets the secrets to mask
  */
 public record OutputSanitizer(TerminalCapabilities look, KnownSecrets secrets) {
-    /** Text of whatever origin, made fit to be printed; line breaks are kept. */
+    /** Sanitizes untrusted text, preserving line breaks. */
     public String text(String text) {
         return look.safe(plain(secrets.mask(text)));
     }
 
-    /** The same in one line. */
+    /** Sanitizes untrusted text and joins it into one line. */
     public String line(String text) {
         return text(text.strip().replaceAll("\\s*\\R\\s*", " "));
     }
 
-    /** Text of whatever origin, in a colour. */
+    /** Sanitizes untrusted text and colours it. */
     public String paint(TerminalCapabilities.Ink ink, String text) {
         return look.paint(ink, text(text));
     }
 
-    /** Signs of ours that this place lacks have stand-ins. */
+    /** Replaces Rappel's own symbols with ASCII if the output cannot encode them. */
     private String plain(String text) {
         if (text.chars().allMatch(c -> c < 0x80) || look.canEncode("→…✓✗▸•")) {
             return text;
@@ -42,7 +42,7 @@ public record OutputSanitizer(TerminalCapabilities look, KnownSecrets secrets) {
                 .replace(SecretMasker.MASK, "******");
     }
 
-    /** Blanks after it up to a width in cells; colours count nothing. */
+    /** Pads with spaces to a width in terminal cells, ignoring colour codes. */
     static String pad(String text, int width) {
         return text + " ".repeat(Math.max(0, width - TerminalCapabilities.cells(uncoloured(text))));
     }
@@ -55,18 +55,18 @@ public record OutputSanitizer(TerminalCapabilities look, KnownSecrets secrets) {
         return text.indexOf('\033') < 0 ? text : text.replaceAll("\033\\[[0-9;]*m", "");
     }
 
-    /** The beginning of a text that is too wide, with a sign that there is more. */
+    /** Truncates text to a width, ending it with an ellipsis. */
     String cut(String text, int width) {
         if (TerminalCapabilities.cells(text) <= width) {
             return text;
         }
         String end = look.ellipsis();
         StringBuilder cut = new StringBuilder();
-        int room = width - end.length();
+        int remaining = width - end.length();
         for (int c : text.codePoints().toArray()) {
             String next = Character.toString(c);
-            room -= TerminalCapabilities.cells(next);
-            if (room < 0) {
+            remaining -= TerminalCapabilities.cells(next);
+            if (remaining < 0) {
                 break;
             }
             cut.append(next);
@@ -74,7 +74,7 @@ public record OutputSanitizer(TerminalCapabilities look, KnownSecrets secrets) {
         return cut.toString().stripTrailing() + end;
     }
 
-    /** {@code 1.4s}, {@code 2m05s}. */
+    /** Formats a duration like {@code 1.4s} or {@code 2m05s}. */
     public static String time(Duration took) {
         long seconds = took.toSeconds();
         return seconds < 60

@@ -7,18 +7,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A run where there is no terminal: what has happened, line by line, hosts side by side in their
- * order, and what is waited for each time it becomes something else.
+ * Prints a run when there is no terminal: one line per event, concurrent hosts in batch order, and
+ * a progress line whenever a task starts waiting for something new.
  */
 public final class PlainRunView implements EventListener {
     private final EventText text;
     private final OutputSanitizer style;
     private final PrintWriter out;
     private final BatchOrderedLines order = new BatchOrderedLines();
-    private final Map<Event.TaskPlace, String> said = new HashMap<>();
+    private final Map<Event.TaskPlace, String> lastProgress = new HashMap<>();
 
-    public PlainRunView(OutputSanitizer style, boolean all, PrintWriter out) {
-        this.text = new EventText(style, all);
+    public PlainRunView(OutputSanitizer style, boolean verbose, PrintWriter out) {
+        this.text = new EventText(style, verbose);
         this.style = style;
         this.out = out;
     }
@@ -26,19 +26,20 @@ public final class PlainRunView implements EventListener {
     @Override
     public void on(Event event) {
         switch (event) {
-            case Event.Progress(var _, Event.TaskPlace place, String what) -> says(place, what);
-            case Event.TaskEnded ended -> said.remove(ended.place());
-            case Event.TaskFailed failed -> said.remove(failed.place());
+            case Event.Progress(var _, Event.TaskPlace place, String what) ->
+                    printProgress(place, what);
+            case Event.TaskEnded ended -> lastProgress.remove(ended.place());
+            case Event.TaskFailed failed -> lastProgress.remove(failed.place());
             default -> {}
         }
         order.lines(event, text.lines(event)).forEach(out::println);
         out.flush();
     }
 
-    /** The same words with other numbers are the same thing a moment later. */
-    private void says(Event.TaskPlace place, String what) {
-        String words = what.replaceAll("[0-9]+", "");
-        if (!words.equals(said.put(place, words))) {
+    /** Prints a progress message unless it differs from the previous one only in its numbers. */
+    private void printProgress(Event.TaskPlace place, String what) {
+        String withoutNumbers = what.replaceAll("[0-9]+", "");
+        if (!withoutNumbers.equals(lastProgress.put(place, withoutNumbers))) {
             out.println(
                     style.line("   ▸ " + place.host() + "  " + place.title() + ": " + what)
                             .indent(3)

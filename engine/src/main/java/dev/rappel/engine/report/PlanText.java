@@ -20,29 +20,28 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 
-/** A plan as a person reads it. */
+/** Renders a plan as human-readable text. */
 public final class PlanText {
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
-    private static final int WIDEST_HOSTS = 24;
-    private static final int WIDEST_TITLE = 40;
+    private static final int MAX_HOSTS_WIDTH = 24;
+    private static final int MAX_TITLE_WIDTH = 40;
 
     private final OutputSanitizer style;
-    private final PlannedOutcomeText outlooks;
+    private final PlannedOutcomeText outcomeText;
     private final ZoneId zone;
 
     /**
-     * @param all whether what stays as it is and what is skipped is shown too, and every line of a
-     *     difference
-     * @param zone for the time of day
+     * @param verbose whether to also show unchanged and skipped tasks, and complete diffs
+     * @param zone the time zone for timestamps
      */
-    public PlanText(OutputSanitizer style, boolean all, ZoneId zone) {
+    public PlanText(OutputSanitizer style, boolean verbose, ZoneId zone) {
         this.style = style;
-        this.outlooks = new PlannedOutcomeText(style, all);
+        this.outcomeText = new PlannedOutcomeText(style, verbose);
         this.zone = zone;
     }
 
-    /** All of it but the last line. */
+    /** Returns the plan without its summary line. */
     public List<String> lines(Plan plan, Duration observing) {
         List<String> lines = new ArrayList<>();
         lines.add(head(plan, observing));
@@ -52,16 +51,16 @@ public final class PlanText {
     }
 
     /**
-     * The last line: what a run would come to, and how to start it.
+     * Returns the summary line: what a run would do, and how to start it.
      *
-     * @param saved the plan's file; empty when it was not saved
+     * @param saved the plan file; empty if the plan was not saved
      */
     public String end(Plan plan, Optional<String> saved) {
         long blocked = plan.outlooks().filter(PlannedOutcome.Blocked.class::isInstance).count();
         boolean later = plan.outlooks().anyMatch(PlannedOutcome.Later.class::isInstance);
         if (blocked == 0 && !plan.changes() && !later) {
             String hosts = QuantityText.count(hosts(plan), "host");
-            // Nobody has looked where all tasks were left out.
+            // If every task was skipped, nothing was checked, so do not claim "up to date".
             return plan.outlooks().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
                     ? style.paint(Ink.ADDED, "No changes.")
                             + style.text(" " + hosts + " up to date.")
@@ -73,7 +72,7 @@ public final class PlanText {
         end.append(QuantityText.count(restarts(plan), "restart")).append(", ");
         end.append(blocked).append(" blocked.");
         if (later && !plan.changes()) {
-            end.append(" What follows from the rest is known later.");
+            end.append(" Some outcomes are only known at run time.");
         }
         StringBuilder line = new StringBuilder(style.paint(Ink.BOLD, end.toString()));
         if (plan.plays().stream().anyMatch(PlayPlan::allowsOutage)) {
@@ -134,7 +133,7 @@ public final class PlanText {
         lines.add(
                 "  "
                         + style.line(
-                                "guard of "
+                                "guard for "
                                         + name
                                         + ": "
                                         + order
@@ -148,9 +147,9 @@ public final class PlanText {
                                         + style.line(": " + warning)));
     }
 
-    /** Lists all of a host, then the next one; for plays whose hosts go one after the other. */
+    /** Groups the output by host, for rolling plays. */
     private List<List<String>> byHost(PlayPlan play) {
-        int hostWidth = width(play.hosts(), WIDEST_HOSTS);
+        int hostWidth = width(play.hosts(), MAX_HOSTS_WIDTH);
         SequencedMap<List<String>, List<String>> groups = new LinkedHashMap<>();
         List<List<String>> blocks = new ArrayList<>();
         List<String> same = new ArrayList<>();
@@ -191,8 +190,8 @@ public final class PlanText {
         List<String> first = groups.getOrDefault(body, List.of());
         String what =
                 groups.size() == 1 || first.isEmpty()
-                        ? "(the same)"
-                        : "(the same as " + first.getFirst() + ")";
+                        ? "(same as above)"
+                        : "(same as " + first.getFirst() + ")";
         return List.of(
                 "  "
                         + style.paint(
@@ -203,29 +202,29 @@ public final class PlanText {
     }
 
     private List<String> body(PlayPlan play, String host) {
-        int titleWidth = width(shownTitles(play), WIDEST_TITLE);
+        int titleWidth = width(shownTitles(play), MAX_TITLE_WIDTH);
         List<String> body = new ArrayList<>();
         for (TaskPlan task : play.tasks()) {
             List<String> lines =
-                    task.on(host).map(o -> outlooks.lines(o.turns())).orElse(List.of());
+                    task.on(host).map(o -> outcomeText.lines(o.turns())).orElse(List.of());
             body.addAll(PlannedOutcomeText.beside(cutPad(task.title(), titleWidth) + "  ", lines));
         }
         return body;
     }
 
-    /** Lists a task on all hosts, then the next one; for plays whose hosts go at once. */
+    /** Groups the output by task, for plays that run on all hosts at once. */
     private List<List<String>> byTask(PlayPlan play) {
-        int titleWidth = width(shownTitles(play), WIDEST_TITLE);
+        int titleWidth = width(shownTitles(play), MAX_TITLE_WIDTH);
         int hostWidth =
                 width(
                         play.tasks().stream()
-                                .flatMap(t -> alike(play, t).keySet().stream())
+                                .flatMap(t -> groupByLines(play, t).keySet().stream())
                                 .toList(),
-                        WIDEST_HOSTS);
+                        MAX_HOSTS_WIDTH);
         List<List<String>> blocks = new ArrayList<>();
         for (TaskPlan task : play.tasks()) {
             String title = cutPad(task.title(), titleWidth);
-            for (var group : alike(play, task).entrySet()) {
+            for (var group : groupByLines(play, task).entrySet()) {
                 String hosts = OutputSanitizer.pad(style.line(group.getKey()), hostWidth);
                 blocks.add(
                         PlannedOutcomeText.beside(
@@ -236,12 +235,12 @@ public final class PlanText {
         return blocks;
     }
 
-    /** The lines that there are for a task, by the hosts that have the same ones. */
-    private SequencedMap<String, List<String>> alike(PlayPlan play, TaskPlan task) {
+    /** Returns a task's lines, keyed by the hosts that share them. */
+    private SequencedMap<String, List<String>> groupByLines(PlayPlan play, TaskPlan task) {
         SequencedMap<List<String>, List<String>> hosts = new LinkedHashMap<>();
         task.outlooks()
                 .forEach(o ->
-                        hosts.computeIfAbsent(outlooks.lines(o.turns()), _ -> new ArrayList<>())
+                        hosts.computeIfAbsent(outcomeText.lines(o.turns()), _ -> new ArrayList<>())
                                 .add(o.host()));
         SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
         hosts.forEach((lines, names) -> {
@@ -256,15 +255,16 @@ public final class PlanText {
     private List<String> shownTitles(PlayPlan play) {
         return play.tasks().stream()
                 .filter(t ->
-                        t.outlooks().stream().anyMatch(o -> !outlooks.lines(o.turns()).isEmpty()))
+                        t.outlooks().stream()
+                                .anyMatch(o -> !outcomeText.lines(o.turns()).isEmpty()))
                 .map(TaskPlan::title)
                 .toList();
     }
 
-    private int width(List<String> words, int most) {
+    private int width(List<String> texts, int max) {
         return Math.min(
-                most,
-                words.stream().mapToInt(w -> OutputSanitizer.width(style.line(w))).max().orElse(0));
+                max,
+                texts.stream().mapToInt(w -> OutputSanitizer.width(style.line(w))).max().orElse(0));
     }
 
     private String cutPad(String text, int width) {

@@ -9,22 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Text about the planned outcome of a task on a host, in lines that begin with a symbol. */
+/** Renders the planned outcome of a task on a host, as lines that start with a symbol. */
 final class PlannedOutcomeText {
-    private static final int MOST_LINES = 40;
+    private static final int MAX_DIFF_LINES = 40;
 
     private final OutputSanitizer style;
-    private final boolean all;
+    private final boolean verbose;
 
-    PlannedOutcomeText(OutputSanitizer style, boolean all) {
+    PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
         this.style = style;
-        this.all = all;
+        this.verbose = verbose;
     }
 
-    /** No line where there is nothing to tell. */
-    List<String> lines(List<PlannedOutcome> turns) {
+    /** Returns no lines if there is nothing to show. */
+    List<String> lines(List<PlannedOutcome> outcomes) {
         List<String> lines = new ArrayList<>();
-        turns.forEach(t -> lines.addAll(lines(t)));
+        outcomes.forEach(t -> lines.addAll(lines(t)));
         return lines;
     }
 
@@ -33,10 +33,10 @@ final class PlannedOutcomeText {
             case PlannedOutcome.Same(Optional<String> message) when message.isPresent() ->
                     beside(style.paint(Ink.UNKNOWN, "·") + " ", lines(message.get()));
             case PlannedOutcome.Same _ ->
-                    all ? List.of("  " + style.paint(Ink.FAINT, "unchanged")) : List.of();
+                    verbose ? List.of("  " + style.paint(Ink.FAINT, "unchanged")) : List.of();
             case PlannedOutcome.Skipped(String because) ->
-                    all
-                            ? List.of("  " + style.paint(Ink.FAINT, "skipped: " + one(because)))
+                    verbose
+                            ? List.of("  " + style.paint(Ink.FAINT, "skipped: " + oneLine(because)))
                             : List.of();
             case PlannedOutcome.Later(String because) ->
                     List.of(style.paint(Ink.UNKNOWN, "?") + " " + known(because));
@@ -53,13 +53,13 @@ final class PlannedOutcomeText {
     private List<String> blocked(String what, String why, String help) {
         List<String> lines = new ArrayList<>();
         lines.add(style.paint(Ink.ERROR, "x") + " " + style.line(what));
-        hanging("    why:  ", why, lines);
-        hanging("    help: ", help, lines);
+        addIndented("    why:  ", why, lines);
+        addIndented("    help: ", help, lines);
         return lines;
     }
 
-    /** Several findings come as several lines. */
-    private void hanging(String head, String text, List<String> lines) {
+    /** Adds text with a hanging indent; each finding has its own line. */
+    private void addIndented(String head, String text, List<String> lines) {
         String lead = head;
         for (String line : text.strip().lines().toList()) {
             lines.add(lead + style.line(line));
@@ -89,7 +89,7 @@ final class PlannedOutcomeText {
                                 "  "
                                         + style.paint(
                                                 Ink.WARNING,
-                                                "cannot be rolled back: " + one(why))));
+                                                "cannot be rolled back: " + oneLine(why))));
         return lines;
     }
 
@@ -110,26 +110,25 @@ final class PlannedOutcomeText {
     private List<String> difference(Act.Difference difference) {
         if (!(difference.before() instanceof Value.Text(String before))
                 || !(difference.after() instanceof Value.Text(String after))) {
-            return List.of("    " + style.paint(Ink.FAINT, "(holds a secret, so it is not shown)"));
+            return List.of("    " + style.paint(Ink.FAINT, "(not shown: contains a secret)"));
         }
-        // Secrets are masked before the texts are compared, so that the places of changes reveal
-        // nothing.
-        String old = style.secrets().mask(before);
-        String fresh = style.secrets().mask(after);
-        List<String> lines = UnifiedDiff.of(old, fresh);
+        // Mask secrets before diffing, so that the positions of changes reveal nothing.
+        String maskedBefore = style.secrets().mask(before);
+        String maskedAfter = style.secrets().mask(after);
+        List<String> lines = UnifiedDiff.of(maskedBefore, maskedAfter);
         List<String> shown = new ArrayList<>();
-        int most = all ? lines.size() : Math.min(lines.size(), MOST_LINES);
-        lines.subList(0, most).forEach(l -> shown.add("    " + coloured(l)));
-        if (most < lines.size()) {
-            shown.add("    " + style.text("… " + (lines.size() - most) + " more lines (-v)"));
+        int limit = verbose ? lines.size() : Math.min(lines.size(), MAX_DIFF_LINES);
+        lines.subList(0, limit).forEach(l -> shown.add("    " + coloured(l)));
+        if (limit < lines.size()) {
+            shown.add("    " + style.text("… " + (lines.size() - limit) + " more lines (-v)"));
         }
         if (lines.isEmpty()) {
             String none =
                     before.equals(after)
                             ? "(empty)"
-                            : old.equals(fresh)
-                                    ? "(only a secret in it changes)"
-                                    : "(only the ends of its lines change)";
+                            : maskedBefore.equals(maskedAfter)
+                                    ? "(only a secret changes)"
+                                    : "(only line endings change)";
             shown.add("    " + style.paint(Ink.FAINT, none));
         }
         return shown;
@@ -144,17 +143,17 @@ final class PlannedOutcomeText {
         };
     }
 
-    private static String one(String text) {
+    private static String oneLine(String text) {
         return text.strip().replaceAll("\\s*\\R\\s*", " ");
     }
 
-    /** A block with words before its first line and blanks before the others. */
-    static List<String> beside(String words, List<String> block) {
+    /** Prefixes the first line of a block and indents the others to match. */
+    static List<String> beside(String prefix, List<String> block) {
         List<String> lines = new ArrayList<>();
-        String lead = words;
+        String lead = prefix;
         for (String line : block) {
             lines.add((lead + line).stripTrailing());
-            lead = " ".repeat(OutputSanitizer.width(words));
+            lead = " ".repeat(OutputSanitizer.width(prefix));
         }
         return lines;
     }

@@ -10,25 +10,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The end of a run: every host of the plan, in the plan's order, and what became of the whole. */
+/** Renders the summary of a run: each host's status in plan order, then the overall result. */
 public final class RunSummaryText {
-    private static final int WIDEST_HOSTS = 40;
-    private static final int FEW = 12;
+    private static final int MAX_HOSTS_WIDTH = 40;
+    private static final int MAX_UNGROUPED_HOSTS = 12;
 
-    /** Hosts that ended alike. */
+    /** A result that several hosts can share. */
     private record Alike(HostStatus standing, int changed, int same, int skipped) {}
 
     private record Line(Alike alike, List<String> hosts) {}
 
     private final OutputSanitizer style;
-    private final Set<String> told;
+    private final Set<String> reported;
 
     /**
-     * @param told what of failures was told in full while it happened
+     * @param reported the summaries of failures that were already printed in full
      */
-    public RunSummaryText(OutputSanitizer style, Set<String> told) {
+    public RunSummaryText(OutputSanitizer style, Set<String> reported) {
         this.style = style;
-        this.told = Set.copyOf(told);
+        this.reported = Set.copyOf(reported);
     }
 
     public List<String> lines(Event.RunEnded ended) {
@@ -38,11 +38,16 @@ public final class RunSummaryText {
         ended.failure()
                 .ifPresent(failure -> {
                     lines.add("");
-                    // The end names the host and what became of it around what the task said.
-                    boolean again = told.stream().anyMatch(failure.what()::contains);
+                    // The final failure wraps the task's message with the host and its state, so
+                    // match by substring.
+                    boolean alreadyReported = reported.stream().anyMatch(failure.what()::contains);
                     lines.addAll(
                             new FailureText(style)
-                                    .lines("", again ? failure.evidence(List.of()) : failure));
+                                    .lines(
+                                            "",
+                                            alreadyReported
+                                                    ? failure.evidence(List.of())
+                                                    : failure));
                 });
         if (!ended.next().isEmpty()) {
             lines.add("");
@@ -53,13 +58,13 @@ public final class RunSummaryText {
         return lines;
     }
 
-    /** The lines about these hosts. */
+    /** Returns the status lines for the hosts. */
     public List<String> hosts(List<HostSummary> hosts) {
         List<String> lines = new ArrayList<>();
         List<Line> shown = inLines(hosts);
         int width =
                 Math.min(
-                        WIDEST_HOSTS,
+                        MAX_HOSTS_WIDTH,
                         shown.stream()
                                 .mapToInt(
                                         l -> OutputSanitizer.width(HostNameRanges.brief(l.hosts())))
@@ -75,13 +80,15 @@ public final class RunSummaryText {
     }
 
     /**
-     * Few hosts have a line each; of many, those that follow each other and ended alike share one.
+     * Gives each host its own line, or, for many hosts, merges adjacent hosts with the same result.
      */
     private static List<Line> inLines(List<HostSummary> hosts) {
         List<Line> lines = new ArrayList<>();
         for (HostSummary host : hosts) {
             Alike alike = new Alike(host.standing(), host.changed(), host.same(), host.skipped());
-            if (hosts.size() <= FEW || lines.isEmpty() || !lines.getLast().alike().equals(alike)) {
+            if (hosts.size() <= MAX_UNGROUPED_HOSTS
+                    || lines.isEmpty()
+                    || !lines.getLast().alike().equals(alike)) {
                 lines.add(new Line(alike, new ArrayList<>()));
             }
             lines.getLast().hosts().add(host.host());
@@ -94,7 +101,7 @@ public final class RunSummaryText {
         return style.text(words(alike.standing()) + (counts.isEmpty() ? "" : "   " + counts));
     }
 
-    /** The numbers of tasks, as {@code 3 changed, 4 unchanged}; empty where none was done. */
+    /** Formats task counts like {@code 3 changed, 4 unchanged}; empty if no task ran. */
     static String counts(int changed, int same, int skipped) {
         List<String> counts = new ArrayList<>();
         count(changed, "changed", counts);

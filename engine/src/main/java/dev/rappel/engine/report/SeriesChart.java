@@ -10,17 +10,17 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /**
- * Draws the figures of background tasks over time, whichever they are: each number is a curve, and
- * each change of a text a mark.
+ * Charts the metrics of background tasks over time: a curve for each numeric metric, and a marker
+ * for each change of a string metric.
  */
 record SeriesChart(TimeAxis timeline) {
     private static final double HEIGHT = 40;
 
     /**
-     * All figures of one background task.
+     * The metrics of one background task.
      *
-     * @param summary what it said at its end, with its lines and columns; at most one text
-     * @param key explains the marks; none where nothing is drawn
+     * @param summary its preformatted final summary; zero or one elements
+     * @param key the legend; empty if there are no charts
      */
     record Series(String name, List<String> summary, List<Chart> charts, List<String> key) {}
 
@@ -59,16 +59,16 @@ record SeriesChart(TimeAxis timeline) {
             double x = timeline.percent(sample.at());
             sample.figures()
                     .fields()
-                    .forEach((figure, value) -> {
+                    .forEach((metric, value) -> {
                         if (value instanceof Value.Text(String text)) {
-                            String before = texts.put(figure, text);
+                            String before = texts.put(metric, text);
                             if (before != null && !before.equals(text)) {
-                                String change = words(figure) + " " + before + " → " + text;
+                                String change = label(metric) + " " + before + " → " + text;
                                 marks.add(new Mark(TimeAxis.decimal(x), change));
                                 changes.add(timeline.clock(sample.at()) + "  " + change);
                             }
                         } else {
-                            curves.computeIfAbsent(figure, _ -> new ArrayList<>())
+                            curves.computeIfAbsent(metric, _ -> new ArrayList<>())
                                     .add(new double[] {x, number(value)});
                         }
                     });
@@ -82,20 +82,20 @@ record SeriesChart(TimeAxis timeline) {
                 name,
                 summary.isEmpty() ? List.of() : List.of(String.join("\n", summary)),
                 charts,
-                charts.isEmpty() ? List.of() : List.of(key(changes)));
+                charts.isEmpty() ? List.of() : List.of(legend(changes)));
     }
 
-    private static String key(List<String> changes) {
+    private static String legend(List<String> changes) {
         return "Shaded: a host was interrupted."
                 + (changes.isEmpty() ? "" : " Dashed lines: " + String.join("; ", changes) + ".");
     }
 
-    private Chart chart(String figure, List<double[]> curve, List<Mark> marks) {
+    private Chart chart(String metric, List<double[]> curve, List<Mark> marks) {
         double highest = curve.stream().mapToDouble(point -> point[1]).max().orElse(0);
         double scale = highest == 0 ? 0 : (HEIGHT - 2) / highest;
         return new Chart(
-                words(figure.replaceFirst("_ms$", "")),
-                number(highest) + (figure.endsWith("_ms") ? " ms" : ""),
+                label(metric.replaceFirst("_ms$", "")),
+                number(highest) + (metric.endsWith("_ms") ? " ms" : ""),
                 curve.stream()
                         .map(point ->
                                 TimeAxis.decimal(point[0])
@@ -120,7 +120,7 @@ record SeriesChart(TimeAxis timeline) {
                 : TimeAxis.decimal(number);
     }
 
-    private static String words(String figure) {
-        return figure.replace('_', ' ');
+    private static String label(String metric) {
+        return metric.replace('_', ' ');
     }
 }

@@ -20,12 +20,12 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
     /**
      * The timeline of a host.
      *
-     * @param note says how long it was interrupted; empty where it was not
+     * @param note how long its service was interrupted; empty if it was not
      */
     record Row(String note, List<Bar> bars) {}
 
     /**
-     * @param kind its class in the page's style sheet
+     * @param kind the CSS class
      */
     record Bar(String kind, String left, String width, String title) {}
 
@@ -33,7 +33,7 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
         return CLOCK.format(at.atZone(zone));
     }
 
-    /** Times along the axis, its ends included. */
+    /** Returns the axis labels, including both ends. */
     List<String> ticks() {
         Duration part = Duration.between(start, end).dividedBy(TICKS - 1);
         return IntStream.range(0, TICKS)
@@ -63,7 +63,7 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
         return String.format(Locale.ROOT, "%.2f", number);
     }
 
-    /** The tasks, interruptions and rollbacks of each host that was worked on. */
+    /** Returns the tasks, interruptions and rollbacks of each host on which a task ran. */
     Map<String, Row> rows(List<Event> events) {
         Map<String, HostTimeline> all = new HashMap<>();
         for (Event event : events) {

@@ -1,11 +1,11 @@
 /**
- * Views of plans and runs for people.
+ * Human-readable views of plans and runs.
  *
- * <p>The run hands every {@link dev.rappel.engine.event.Event} to one {@link
- * dev.rappel.engine.event.EventListener}. Console, JSON lines and the report are made of nothing
- * else, so that they cannot tell different stories.
+ * <p>A run sends every {@link dev.rappel.engine.event.Event} to one {@link
+ * dev.rappel.engine.event.EventListener}. The console output, JSON lines and HTML report are built
+ * from those events alone, so they cannot disagree.
  *
- * <p>Must not know how anything is done.
+ * <p>Must not depend on how tasks are executed.
  */
 @NullMarked
 package dev.rappel.engine.report;

@@ -6,17 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of algorithm of which a host offers none that we have.
+ * A category of algorithm for which client and host have none in common.
  *
- * @param option its name in sshd_config
- * @param ours those that we have, the best first
- * @param theirs those that the host offers
+ * @param option the sshd_config option for the category
+ * @param ours the client's algorithms, in order of preference
+ * @param theirs the host's algorithms
  */
 record AlgorithmMismatch(String option, List<String> ours, List<String> theirs) {
-    /** The message of SSHJ and of {@link SshAlgorithms}. */
+    /** The format of SSHJ's negotiation error, also used by {@link SshAlgorithms}. */
     static final String FORM = "Unable to reach a settlement of %s: %s and %s";
 
-    private static final Pattern SAID =
+    private static final Pattern MESSAGE =
             Pattern.compile("settlement of (?<kind>\\w+): \\[(?<ours>.*)] and \\[(?<theirs>.*)]");
 
     AlgorithmMismatch {
@@ -25,11 +25,11 @@ record AlgorithmMismatch(String option, List<String> ours, List<String> theirs) 
     }
 
     static Optional<AlgorithmMismatch> of(String reason) {
-        Matcher said = SAID.matcher(reason);
-        if (!said.find()) {
+        Matcher matcher = MESSAGE.matcher(reason);
+        if (!matcher.find()) {
             return Optional.empty();
         }
-        String kind = said.group("kind");
+        String kind = matcher.group("kind");
         String option =
                 kind.startsWith("KeyExchange")
                         ? "KexAlgorithms"
@@ -40,7 +40,7 @@ record AlgorithmMismatch(String option, List<String> ours, List<String> theirs) 
                                         : kind.contains("MAC") ? "MACs" : "Compression";
         return Optional.of(
                 new AlgorithmMismatch(
-                        option, list(said.group("ours")), list(said.group("theirs"))));
+                        option, list(matcher.group("ours")), list(matcher.group("theirs"))));
     }
 
     private static List<String> list(String names) {

@@ -12,18 +12,18 @@ import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
 /**
- * A connection to a port that a host can reach, carried by a command there. Hardening guides (CIS
- * for one) turn {@code AllowTcpForwarding} off; whoever may run commands can do without.
+ * Relays a TCP connection through bash on the host. Used when {@code AllowTcpForwarding} is off, as
+ * hardening guides such as CIS recommend.
  */
 final class BashPortRelay {
-    /** Addresses that a login shell cannot take for anything else. */
+    /** Addresses that are safe to pass to a login shell unquoted. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9_.:%-]+");
 
     private static final Pattern REASON = Pattern.compile("/dev/tcp/\\S+: (?<reason>.+)");
 
     /**
-     * Takes address, port and a word to say when it is connected. The channel's processes are a
-     * group of their own: when one side has ended, all of them do.
+     * Takes an address, a port and a nonce to print once connected. The channel's processes form
+     * one process group, which is killed when either direction closes.
      */
     private static final String COMMAND =
             "exec "
@@ -34,10 +34,10 @@ final class BashPortRelay {
     private BashPortRelay() {}
 
     /**
-     * Connects.
+     * Opens the relay.
      *
-     * @param forbidden how sshd refused to do it; thrown where the host has no bash for it either
-     * @throws IOException with what the host says of that port
+     * @param forbidden sshd's refusal to forward; rethrown if bash cannot relay either
+     * @throws IOException with the host's error for that port
      */
     static Channel open(
             SshConnection connection, String address, int port, OpenFailException forbidden)
@@ -48,27 +48,28 @@ final class BashPortRelay {
         String nonce = SudoShell.nonce();
         Session.Command command =
                 RemoteCommand.channel(connection, COMMAND + address + " " + port + " " + nonce);
-        Optional<String> instead = until("\n" + nonce + "\n", command.getInputStream());
-        if (instead.isEmpty()) {
+        Optional<String> error = readUntil("\n" + nonce + "\n", command.getInputStream());
+        if (error.isEmpty()) {
             return command;
         }
         command.close();
-        Matcher reason = REASON.matcher(instead.get());
+        Matcher reason = REASON.matcher(error.get());
         throw reason.find() ? new IOException(reason.group("reason")) : forbidden;
     }
 
     /**
-     * Passes over what the user's own files may print; tells all of it when the mark never comes.
+     * Reads up to the marker, skipping output of shell startup files. Returns everything read if
+     * the marker never arrives.
      */
-    private static Optional<String> until(String mark, InputStream from) throws IOException {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private static Optional<String> readUntil(String mark, InputStream from) throws IOException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         int next;
         while ((next = from.read()) >= 0) {
-            said.write(next);
-            if (next == '\n' && said.toString(StandardCharsets.UTF_8).endsWith(mark)) {
+            output.write(next);
+            if (next == '\n' && output.toString(StandardCharsets.UTF_8).endsWith(mark)) {
                 return Optional.empty();
             }
         }
-        return Optional.of(said.toString(StandardCharsets.UTF_8));
+        return Optional.of(output.toString(StandardCharsets.UTF_8));
     }
 }

@@ -5,27 +5,27 @@ import java.time.Instant;
 import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
 
-/** The time for which a certificate of SSH is valid. */
+/** Checks the validity period of an SSH certificate. */
 final class CertificateValidity {
     private CertificateValidity() {}
 
-    /** The reason why it is not valid now; empty where it is. */
+    /** Returns why the certificate is not currently valid, or empty if it is. */
     static Optional<String> doubt(Certificate<?> certificate) {
         Instant now = Instant.now();
         Instant from = certificate.getValidAfter().toInstant();
         Instant until = certificate.getValidBefore().toInstant();
         if (now.isBefore(from)) {
-            return Optional.of("it is valid from " + from + " only");
+            return Optional.of("it is not valid before " + from);
         }
-        return now.isBefore(until) ? Optional.empty() : Optional.of("it was valid until " + until);
+        return now.isBefore(until) ? Optional.empty() : Optional.of("it expired at " + until);
     }
 
-    /** The same for what may be a plain key, which is always valid. */
+    /** Checks a blob that may also be a plain key, which never expires. */
     static Optional<String> doubt(PublicKeyBlob key) {
         return read(key).flatMap(CertificateValidity::doubt);
     }
 
-    /** Empty for a plain key, and for what is neither. */
+    /** Parses a certificate; returns empty for a plain key or a malformed blob. */
     static Optional<Certificate<?>> read(PublicKeyBlob key) {
         try {
             return new Buffer.PlainBuffer(key.bytes()).readPublicKey()

@@ -24,8 +24,8 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to connect and log in over one hop. The work is done by a thread of its own, so that
- * whoever waits can stop waiting: a name server, a socket and an agent all may hang.
+ * One attempt to connect and authenticate over a single hop. It runs on its own thread so that the
+ * caller can time out: DNS, the socket and the agent can all hang.
  */
 final class ConnectAttempt {
     private static final Duration LOGIN = Duration.ofSeconds(40);
@@ -41,8 +41,8 @@ final class ConnectAttempt {
     private final SshSettings settings;
     private final Route route;
     private final Config config;
-    private final LocalUserAndHost here;
-    private final ConnectFailureExplainer unreachable;
+    private final LocalUserAndHost local;
+    private final ConnectFailureExplainer explainer;
     private final HostKeyCheck check;
     private final CompletableFuture<Optional<SshConnection>> done = new CompletableFuture<>();
     private final CompletableFuture<Boolean> greeted = new CompletableFuture<>();
@@ -56,40 +56,40 @@ final class ConnectAttempt {
             SshSettings settings,
             Route route,
             Config config,
-            LocalUserAndHost here,
+            LocalUserAndHost local,
             HostKeyCheck.KnownKeys known,
-            ConnectFailureExplainer unreachable) {
+            ConnectFailureExplainer explainer) {
         this.target = target;
         this.settings = settings;
         this.route = route;
         this.config = config;
-        this.here = here;
-        this.unreachable = unreachable;
+        this.local = local;
+        this.explainer = explainer;
         this.login = new SshLogin(settings.user());
-        this.check = new HostKeyCheck(settings, known, unreachable);
+        this.check = new HostKeyCheck(settings, known, explainer);
     }
 
-    /** The login methods that the host was offered, and its answers. */
+    /** Returns the authentication methods tried and the host's responses. */
     SshLogin login() {
         return login;
     }
 
-    /**
-     * The reason why the host did not get the password that there is for it: its key is not the
-     * known one.
-     */
+    /** Returns the host key failure that caused a configured password to be withheld, if any. */
     Optional<Failure> withheld() {
         return target.password().isEmpty()
                 ? Optional.empty()
                 : check.changed()
-                        .map(f -> f.why(f.why() + "; it was let through, but gets no password"));
+                        .map(f ->
+                                f.why(
+                                        f.why()
+                                                + "; the connection was allowed, but the password was not sent"));
     }
 
     /**
-     * Tries it.
+     * Connects and authenticates.
      *
-     * @param limit the longest it may take
-     * @return empty when the host answers, but lets nobody in with these keys
+     * @param limit the overall timeout
+     * @return empty if the host responds but rejects these credentials
      */
     Optional<SshConnection> run(
             List<LoginKey> keys, Optional<Value.Secret> password, Duration limit)
@@ -106,17 +106,17 @@ final class ConnectAttempt {
         } catch (TimeoutException e) {
             abandon(worker);
             throw switch (stage) {
-                case RESOLVING -> unreachable.unresolved();
-                case CONNECTING -> unreachable.noAnswer(connect);
-                case GREETING -> unreachable.silent(connect);
-                case LOGIN -> unreachable.slowLogin(min(LOGIN, limit));
+                case RESOLVING -> explainer.unresolved();
+                case CONNECTING -> explainer.noAnswer(connect);
+                case GREETING -> explainer.silent(connect);
+                case LOGIN -> explainer.slowLogin(min(LOGIN, limit));
             };
         } catch (InterruptedException e) {
             abandon(worker);
             throw e;
         } catch (ExecutionException e) {
             abandon(worker);
-            throw explained(e.getCause() == null ? e : e.getCause());
+            throw explain(e.getCause() == null ? e : e.getCause());
         }
     }
 
@@ -125,28 +125,28 @@ final class ConnectAttempt {
     }
 
     /**
-     * SSHJ would give each connection a thread of the system for this, with a stack that stays in
-     * memory: a tenth of a megabyte a host. It starts none while the interval is 0.
+     * Runs the keepalive on a virtual thread. SSHJ would start a platform thread per connection,
+     * whose stack costs 0.1 MB per host; it starts none while the interval is 0.
      */
-    private void keepAlive(KeepAlive asking) {
-        if (asking instanceof KeepAliveRunner runner) {
+    private void keepAlive(KeepAlive keepAlive) {
+        if (keepAlive instanceof KeepAliveRunner runner) {
             runner.setMaxAliveCount(settings.aliveCount());
         }
-        asking.setKeepAliveInterval((int) Math.max(1, settings.aliveInterval().toSeconds()));
-        Thread.ofVirtual().name("keep " + target.name() + " alive").start(asking);
+        keepAlive.setKeepAliveInterval((int) Math.max(1, settings.aliveInterval().toSeconds()));
+        Thread.ofVirtual().name("keep " + target.name() + " alive").start(keepAlive);
     }
 
     private void work(List<LoginKey> keys, Optional<Value.Secret> password, Duration connect) {
         try {
-            SSHClient made = new SSHClient(config);
-            client = made;
-            made.addHostKeyVerifier(check);
-            Optional<DirectConnection> tunnel = open(made, connect);
-            keepAlive(made.getConnection().getKeepAlive());
+            SSHClient sshClient = new SSHClient(config);
+            client = sshClient;
+            sshClient.addHostKeyVerifier(check);
+            Optional<DirectConnection> tunnel = open(sshClient, connect);
+            keepAlive(sshClient.getConnection().getKeepAlive());
             stage = Stage.LOGIN;
             greeted.complete(true);
-            if (!login.with(made, keys, password.filter(_ -> !check.doubtful()))) {
-                close(made);
+            if (!login.with(sshClient, keys, password.filter(_ -> !check.doubtful()))) {
+                close(sshClient);
                 done.complete(Optional.empty());
                 return;
             }
@@ -154,11 +154,11 @@ final class ConnectAttempt {
                     new SshConnection(
                             target,
                             settings.user(),
-                            made,
+                            sshClient,
                             route.jump(),
                             tunnel,
                             check.doubtful(),
-                            unreachable.byHand());
+                            explainer.byHand());
             if (!done.complete(Optional.of(connection))) {
                 connection.close();
             }
@@ -168,7 +168,8 @@ final class ConnectAttempt {
         }
     }
 
-    private Optional<DirectConnection> open(SSHClient made, Duration connect) throws IOException {
+    private Optional<DirectConnection> open(SSHClient sshClient, Duration connect)
+            throws IOException {
         if (route.jump().isPresent()) {
             stage = Stage.CONNECTING;
             DirectConnection tunnel =
@@ -177,22 +178,22 @@ final class ConnectAttempt {
                             .client()
                             .newDirectConnection(settings.address(), settings.port());
             stage = Stage.GREETING;
-            made.connectVia(tunnel);
+            sshClient.connectVia(tunnel);
             return Optional.of(tunnel);
         }
         Socket opened =
                 route.command().isPresent()
-                        ? ProxyCommand.start(route.command().get(), here)
+                        ? ProxyCommand.start(route.command().get(), local)
                         : dial(connect);
         socket = opened;
         if (done.isDone()) {
-            // Nobody waits for it any more, and an interruption does not end a connect.
+            // The attempt was abandoned meanwhile; an interrupt does not abort connect().
             opened.close();
             throw new IOException("abandoned");
         }
         stage = Stage.GREETING;
-        made.setSocketFactory(LowLatencySocket.factory(opened));
-        made.connect(settings.address(), settings.port());
+        sshClient.setSocketFactory(LowLatencySocket.factory(opened));
+        sshClient.connect(settings.address(), settings.port());
         return Optional.empty();
     }
 
@@ -214,84 +215,87 @@ final class ConnectAttempt {
         }
         worker.interrupt();
         Socket open = socket;
-        SSHClient made = client;
+        SSHClient sshClient = client;
         if (open != null) {
             try {
                 open.close();
             } catch (IOException e) {
-                // Nobody uses it any more.
+                // The socket is being discarded anyway.
             }
         }
-        if (made != null) {
-            // It may wait for a host that does not answer.
-            Thread.ofVirtual().name("leave " + target.name()).start(() -> close(made));
+        if (sshClient != null) {
+            // Closing can block on an unresponsive host.
+            Thread.ofVirtual().name("leave " + target.name()).start(() -> close(sshClient));
         }
     }
 
-    private static void close(SSHClient made) {
+    private static void close(SSHClient sshClient) {
         try {
-            made.close();
+            sshClient.close();
         } catch (IOException | RuntimeException e) {
-            // It is gone, which is what was wanted.
+            // Already closed.
         }
     }
 
-    private Failure explained(Throwable error) {
+    private Failure explain(Throwable error) {
         Optional<Failure> refusal = check.refusal();
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        String words = socket instanceof LowLatencySocket quick ? quick.firstWords() : "";
+        String received = socket instanceof LowLatencySocket direct ? direct.firstWords() : "";
         List<String> reasons = reasons(error);
         String reason = reasons.get(reasons.size() - 1);
         Failure failure =
                 switch (stage) {
-                    case RESOLVING -> unreachable.unresolved();
+                    case RESOLVING -> explainer.unresolved();
                     case CONNECTING ->
                             route.jump().isPresent()
-                                    ? unreachable.notThrough(reason)
+                                    ? explainer.notThrough(reason)
                                     : connecting(error, reason);
-                    case GREETING -> greeting(words, reasons);
-                    // Such as what a host says that is going down (/run/nologin).
+                    case GREETING -> greeting(received, reasons);
+                    // The banner may explain it, such as /run/nologin during a shutdown.
                     case LOGIN ->
-                            unreachable.broke(reason).evidence(ShellQuoting.lastLines(banner(), 5));
+                            explainer.broke(reason).evidence(ShellQuoting.lastLines(banner(), 5));
                 };
         return failure.cause(error);
     }
 
-    /** The text that the host shows before a login. */
+    /** Returns the host's pre-authentication banner. */
     private String banner() {
-        SSHClient made = client;
-        String said = made == null ? null : made.getUserAuth().getBanner();
-        return said == null ? "" : said;
+        SSHClient sshClient = client;
+        String banner = sshClient == null ? null : sshClient.getUserAuth().getBanner();
+        return banner == null ? "" : banner;
     }
 
     private Failure connecting(Throwable error, String reason) {
         if (error instanceof SourceAddress.Missing) {
-            return unreachable.noSource(reason);
+            return explainer.noSource(reason);
         } else if (error instanceof SocketTimeoutException) {
-            return unreachable.noAnswer(target.timeout().orElse(settings.connectTimeout()));
+            return explainer.noAnswer(target.timeout().orElse(settings.connectTimeout()));
         } else if (reason.contains("refused")) {
-            return unreachable.refused();
+            return explainer.refused();
         }
-        return unreachable.noRoute(reason);
+        return explainer.noRoute(reason);
     }
 
-    private Failure greeting(String words, List<String> reasons) {
-        Optional<String> no = reasons.stream().filter(r -> r.contains("settlement")).findFirst();
-        if (no.isPresent()) {
-            return unreachable.handshake(no.get());
+    private Failure greeting(String received, List<String> reasons) {
+        Optional<String> mismatch =
+                reasons.stream().filter(r -> r.contains("settlement")).findFirst();
+        if (mismatch.isPresent()) {
+            return explainer.handshake(mismatch.get());
         } else if (socket instanceof ProxyCommand command) {
-            return unreachable.proxyCommand(command.command(), command.complaints());
-        } else if (words.contains("SSH-2.0") || words.contains("SSH-1.99")) {
-            return unreachable.broke(reasons.get(reasons.size() - 1));
-        } else if (words.isEmpty() || words.contains("Not allowed") || words.contains("Exceeded")) {
-            return unreachable.closed(words);
+            return explainer.proxyCommand(command.command(), command.complaints());
+        } else if (received.contains("SSH-2.0") || received.contains("SSH-1.99")) {
+            return explainer.broke(reasons.get(reasons.size() - 1));
+        } else if (received.isEmpty()
+                || received.contains("Not allowed")
+                || received.contains("Exceeded")) {
+            return explainer.closed(received);
         }
-        return unreachable.notSsh(words.lines().findFirst().orElse(""));
+        return explainer.notSsh(received.lines().findFirst().orElse(""));
     }
 
-    /** Each message of the chain, the outermost first; at least one. */
+    /** Returns the messages of the cause chain, outermost first; never empty. */
     private static List<String> reasons(Throwable error) {
         List<String> reasons = new ArrayList<>();
         for (Throwable e = error; e != null && reasons.size() < 8; e = e.getCause()) {

@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Explains why a host cannot be connected to, and how to solve that.
+ * Builds the failures that explain why a connection failed and how to fix it.
  *
  * @param name the host's name in the inventory
- * @param jump the host that is gone through, if any
- * @param arguments words for ssh that lead there
+ * @param jump the jump host, if any
+ * @param arguments extra ssh arguments for this host
  */
 record ConnectFailureExplainer(
         String name, SshSettings settings, Optional<String> jump, List<String> arguments) {
-    /** The name of the password among the login methods that were tried. */
+    /** How the password appears in the list of methods tried. */
     static final String PASSWORD = "the password";
 
     private Failure failure(SshReason reason) {
@@ -29,12 +29,12 @@ record ConnectFailureExplainer(
                                 + name
                                 + " ("
                                 + settings.where()
-                                + jump.map(j -> ", through " + j).orElse("")
+                                + jump.map(j -> ", via " + j).orElse("")
                                 + ")")
                 .reason(reason);
     }
 
-    /** A command that shows the same with OpenSSH. */
+    /** Returns the OpenSSH command that makes the same connection. */
     String byHand() {
         List<String> words = new ArrayList<>(List.of("ssh"));
         for (String argument : arguments) {
@@ -45,11 +45,11 @@ record ConnectFailureExplainer(
             words.add(Integer.toString(settings.port()));
         }
         if (settings.user().matches(".*[\\\\$].*")) {
-            // Newer ones take such a user, as a Windows domain has, from their configuration only.
+            // Recent OpenSSH versions accept Windows domain users only as a configuration option.
             words.addAll(List.of("-o", quoted("User=" + settings.user())));
             words.add(quoted(settings.alias()));
         } else {
-            // The alias, because the configuration may hang on it.
+            // Use the alias, because Host blocks may match on it.
             words.add(quoted(settings.user() + "@" + settings.alias()));
         }
         return String.join(" ", words);
@@ -61,22 +61,22 @@ record ConnectFailureExplainer(
                 : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** The ssh configuration names a way that is not followed. */
-    Failure notFollowed(String way) {
+    /** The ssh configuration specifies an unsupported route. */
+    Failure notFollowed(String route) {
         return failure(SshReason.CONFIGURATION)
-                .why("the ssh configuration needs something that is not supported: " + way)
+                .why("unsupported ssh configuration: " + route)
                 .help("use ProxyJump, or a ProxyCommand without ProxyUseFdpass");
     }
 
-    /** The command that is to lead there did not. */
-    Failure proxyCommand(String command, List<String> complaints) {
+    /** The ProxyCommand did not establish a connection. */
+    Failure proxyCommand(String command, List<String> stderr) {
         return failure(SshReason.NO_ROUTE)
                 .why(
-                        "the command that leads there failed: "
+                        "ProxyCommand failed: "
                                 + command
-                                + (complaints.isEmpty() ? "" : ": " + complaints.getLast()))
+                                + (stderr.isEmpty() ? "" : ": " + stderr.getLast()))
                 .help("try: " + byHand())
-                .evidence(complaints);
+                .evidence(stderr);
     }
 
     Failure unresolved() {
@@ -93,34 +93,34 @@ record ConnectFailureExplainer(
                                 + " has no "
                                 + family
                                 + "address"
-                                + (family.isEmpty() ? "" : ", as AddressFamily wants it"))
+                                + (family.isEmpty() ? "" : ", which AddressFamily requires"))
                 .help(
                         "getent ahosts "
                                 + quoted(settings.address())
-                                + " must find one; or set ansible_host to the address");
+                                + " must return an address; or set ansible_host to the IP address");
     }
 
-    /** This machine does not have the address that the connection is to come from. */
+    /** The configured source address does not exist on this machine. */
     Failure noSource(String reason) {
         return failure(SshReason.CONFIGURATION)
                 .why(
-                        "the ssh configuration names an address that this machine does not have: "
+                        "the source address in the ssh configuration does not exist on this machine: "
                                 + reason)
-                .help("ip address shows those that it has");
+                .help("list the local addresses with: ip address");
     }
 
     Failure refused() {
         return failure(SshReason.CONNECTION_REFUSED)
-                .why("connection refused: nothing listens on port " + settings.port() + " there")
-                .help("is sshd running, and is it this port (ansible_port)? Try: " + byHand());
+                .why("connection refused: nothing is listening on port " + settings.port())
+                .help("check that sshd is running on this port (ansible_port); try: " + byHand());
     }
 
     Failure noAnswer(Duration limit) {
         return failure(SshReason.TIMEOUT)
                 .why(
-                        "no answer within "
+                        "no response within "
                                 + seconds(limit)
-                                + ": the host is down, or a firewall drops what is sent")
+                                + ": the host is down, or a firewall is dropping packets")
                 .help("is " + settings.address() + " the right address? Try: " + byHand());
     }
 
@@ -128,52 +128,48 @@ record ConnectFailureExplainer(
         SourceAddress source = settings.source();
         return failure(SshReason.NO_ROUTE)
                 .why(source.equals(SourceAddress.ANY) ? reason : reason + " (" + source + ")")
-                .help(
-                        "ip route get "
-                                + quoted(settings.address())
-                                + " shows the way that is tried");
+                .help("ip route get " + quoted(settings.address()) + " shows the route in use");
     }
 
     Failure silent(Duration limit) {
         return failure(SshReason.TIMEOUT)
                 .why(
-                        "the port is open, but nothing was sent within "
+                        "the port is open, but no SSH banner arrived within "
                                 + seconds(limit)
-                                + ": the host hangs, is overloaded, or this is not SSH")
-                .help("look at the host's console; try: " + byHand());
+                                + ": the host is hung or overloaded, or this is not an SSH server")
+                .help("check the host's console; try: " + byHand());
     }
 
     Failure slowLogin(Duration limit) {
         return failure(SshReason.TIMEOUT)
-                .why("the login did not end within " + seconds(limit))
+                .why("authentication did not complete within " + seconds(limit))
                 .help(
-                        "is the agent waiting for a confirmation, or the host for a name server?"
-                                + " Try: "
+                        "the agent may be waiting for a confirmation, or the host for DNS; try: "
                                 + byHand());
     }
 
-    /** The other side hung up before it greeted. */
+    /** The server closed the connection before sending its SSH banner. */
     Failure closed(String words) {
         Failure failure =
                 words.isEmpty()
                         ? failure(SshReason.CONNECTION_CLOSED)
-                                .why("the other side closed the connection at once")
+                                .why("the server closed the connection immediately")
                         : failure(SshReason.CONNECTION_CLOSED)
-                                .why("the other side closed the connection: " + words);
+                                .why("the server closed the connection: " + words);
         return failure.help(
-                "sshd does so when too many log in at once (MaxStartups) or after failed logins"
-                        + " (PerSourcePenalties): wait a minute; its journal says which");
+                "sshd does this after too many concurrent logins (MaxStartups) or failed logins (PerSourcePenalties); wait a minute, and check its journal for the cause");
     }
 
     Failure notSsh(String words) {
         return failure(SshReason.HANDSHAKE)
-                .why("what answers there is not SSH; it says: " + words)
+                .why("not an SSH server; it sent: " + words)
                 .help("check port " + settings.port() + " (ansible_port)");
     }
 
     Failure handshake(String reason) {
         return AlgorithmMismatch.of(reason)
-                .map(no -> failure(SshReason.HANDSHAKE).why(no.why()).help(no.help()))
+                .map(mismatch ->
+                        failure(SshReason.HANDSHAKE).why(mismatch.why()).help(mismatch.help()))
                 .orElseGet(() ->
                         failure(SshReason.HANDSHAKE)
                                 .why("the SSH handshake failed: " + reason)
@@ -182,7 +178,7 @@ record ConnectFailureExplainer(
 
     Failure broke(String reason) {
         return failure(SshReason.CONNECTION_CLOSED)
-                .why("the connection broke: " + reason)
+                .why("the connection was lost: " + reason)
                 .help("try: " + byHand());
     }
 
@@ -192,69 +188,69 @@ record ConnectFailureExplainer(
                 .help(
                         reason.contains("prohibited")
                                 ? "AllowTcpForwarding must be yes in the sshd_config of the jump host"
-                                : "on the jump host, port "
+                                : "check that the jump host can reach port "
                                         + settings.port()
-                                        + " of "
-                                        + settings.address()
-                                        + " must be reachable");
+                                        + " on "
+                                        + settings.address());
     }
 
-    /** The configuration may say how to get there. */
+    /** Adds a note that the ssh configuration, which may define the route, was not read. */
     static Failure withoutClient(Failure failure) {
         return failure.why(
                 failure.why()
-                        + "; your ssh configuration was not read, because there is no ssh program"
-                        + " (openssh-client) on this machine");
+                        + "; your ssh configuration was not read because ssh (openssh-client) is not installed on this machine");
     }
 
-    /** A jump host itself cannot be reached. */
+    /** The connection to the jump host itself failed. */
     static Failure jumpFailed(String name, String jump, Failure failure) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "cannot connect to " + name + " through its jump host " + jump)
                 .why(failure.getMessage())
-                .help(failure.is(SshReason.PASSWORD_REQUIRED) ? LOG_IN_FIRST : failure.help())
+                .help(failure.is(SshReason.PASSWORD_REQUIRED) ? JUMP_LOGIN_HELP : failure.help())
                 .evidence(failure.evidence())
                 .cause(failure);
     }
 
     /**
-     * A host that was logged in to answers no more.
+     * A connected host has stopped responding.
      *
-     * @param name the host that is worked on; the silent one may be a jump host in front of it
+     * @param name the target host; the unresponsive one may be a jump host in front of it
      */
-    static Failure silent(String name, SshConnection silent, Exception seen) {
-        String itself = silent.target().name();
+    static Failure silent(String name, SshConnection silent, Exception cause) {
+        String silentName = silent.target().name();
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
-                        itself.equals(name)
-                                ? name + " does not answer any more"
+                        silentName.equals(name)
+                                ? name + " stopped responding"
                                 : "cannot reach "
                                         + name
                                         + ": its jump host "
-                                        + itself
-                                        + " does not answer any more")
+                                        + silentName
+                                        + " stopped responding")
                 .reason(SshReason.TIMEOUT)
-                .why(itself + " answered earlier in this run: it hangs now, or the network is down")
-                .help("look at the console of " + itself + "; try: " + silent.byHand())
-                .cause(seen);
+                .why(
+                        silentName
+                                + " responded earlier in this run; it is now hung, or the network is down")
+                .help("check the console of " + silentName + "; try: " + silent.byHand())
+                .cause(cause);
     }
 
-    Failure changed(PublicKeyBlob shown, List<KnownHost> known) {
+    Failure changed(PublicKeyBlob presented, List<KnownHost> known) {
         List<String> evidence = new ArrayList<>();
-        evidence.add("shown:    " + shown);
+        evidence.add("received: " + presented);
         for (KnownHost line : known) {
             evidence.add("expected: " + line.key() + "  (" + line.at() + ")");
         }
         KnownHost first =
                 known.stream()
-                        .filter(l -> Optional.of(l.type()).equals(shown.type()))
+                        .filter(l -> Optional.of(l.type()).equals(presented.type()))
                         .findFirst()
                         .orElse(known.get(0));
         return failure(SshReason.HOST_KEY)
                 .why(
-                        "its host key has changed: it shows "
-                                + shown.fingerprint()
+                        "its host key has changed: it presented "
+                                + presented.fingerprint()
                                 + ", but "
                                 + first.at()
                                 + " has "
@@ -262,55 +258,56 @@ record ConnectFailureExplainer(
                 .help(
                         "if the host was reinstalled: "
                                 + (first.file().equals(KnownHostsCommand.SOURCE)
-                                        ? "correct it where that command looks"
+                                        ? "update the source that KnownHostsCommand reads"
                                         : "ssh-keygen -R "
                                                 + quoted(nameIn(first))
                                                 + " -f "
                                                 + quoted(first.file().toString())
                                                 + "; then "
-                                                + learn(shown))
-                                + ". If not, somebody may be intercepting the connection")
+                                                + addKeyCommand(presented))
+                                + ". If not, someone may be intercepting the connection")
                 .evidence(evidence);
     }
 
-    /** The name under which ssh-keygen finds the line. */
+    /** Returns the host name under which {@code ssh-keygen -R} finds the entry. */
     private String nameIn(KnownHost line) {
         KnownHosts.HostName host = settings.knownAs();
         return line.isFor(host.withPort()) ? host.withPort() : host.name();
     }
 
     /**
-     * @param doubt why the certificate that came with the key does not count; empty where none came
+     * @param certificateProblem why the host's certificate was rejected; empty if it presented none
      */
-    Failure unknown(PublicKeyBlob shown, Optional<String> doubt) {
+    Failure unknown(PublicKeyBlob presented, Optional<String> certificateProblem) {
         List<Path> files = settings.knownHosts();
         return failure(SshReason.HOST_KEY)
                 .why(
-                        "its host key is not known: no line for "
+                        "its host key is unknown: no entry for "
                                 + settings.knownAs().withPort()
                                 + " in "
                                 + (files.isEmpty() ? "any file" : join(files))
-                                + doubt.map(d -> "; its certificate is not accepted: " + d)
+                                + certificateProblem
+                                        .map(d -> "; its certificate was rejected: " + d)
                                         .orElse(""))
                 .help(
                         "if "
-                                + shown.fingerprint()
-                                + " is the right one (ssh-keygen -lf /etc/ssh/ssh_host_"
-                                + shortType(shown)
+                                + presented.fingerprint()
+                                + " is correct (ssh-keygen -lf /etc/ssh/ssh_host_"
+                                + shortType(presented)
                                 + "_key.pub on the host): "
-                                + learn(shown))
-                .evidence(List.of("shown: " + shown));
+                                + addKeyCommand(presented))
+                .evidence(List.of("received: " + presented));
     }
 
-    /** The command that writes a host's key down. */
-    private String learn(PublicKeyBlob shown) {
+    /** Returns the command that adds the host's key to known_hosts. */
+    private String addKeyCommand(PublicKeyBlob presented) {
         if (jump.isPresent()
                 || settings.hostKeyAlias().isPresent()
                 || settings.userKnownHosts().isEmpty()) {
             return byHand() + " once, and answer yes";
         }
         return "ssh-keyscan -t "
-                + shortType(shown)
+                + shortType(presented)
                 + (settings.port() == 22 ? " " : " -p " + settings.port() + " ")
                 + quoted(settings.address())
                 + " >> "
@@ -326,10 +323,10 @@ record ConnectFailureExplainer(
         return String.join(", ", files.stream().map(Path::toString).toList());
     }
 
-    /** The failure for a host whose known keys could not be read. */
+    /** The known host keys could not be read. */
     Failure unchecked(Failure cause) {
         return failure(SshReason.HOST_KEY)
-                .why("its host key cannot be checked: " + cause.what() + "; " + cause.why())
+                .why("its host key cannot be verified: " + cause.what() + "; " + cause.why())
                 .help("try: " + byHand())
                 .cause(cause);
     }
@@ -337,31 +334,31 @@ record ConnectFailureExplainer(
     Failure unreadable(Path revoked, Exception cause) {
         return failure(SshReason.HOST_KEY)
                 .why(
-                        "RevokedHostKeys names "
+                        "cannot read the RevokedHostKeys file "
                                 + revoked
-                                + ", which cannot be read, so that no key can be trusted: "
+                                + ", so no host key can be trusted: "
                                 + cause.getMessage())
-                .help("fix that file, or the line in the ssh configuration")
+                .help("fix that file, or the RevokedHostKeys line in the ssh configuration")
                 .cause(cause);
     }
 
     /**
-     * @param by where it is listed
+     * @param by the file or entry that revokes the key
      */
-    Failure revoked(PublicKeyBlob shown, String by) {
+    Failure revoked(PublicKeyBlob presented, String by) {
         return failure(SshReason.HOST_KEY)
-                .why("its host key " + shown.fingerprint() + " is revoked by " + by)
-                .help("give the host a new key; a revoked one is never accepted")
-                .evidence(List.of("shown: " + shown));
+                .why("its host key " + presented.fingerprint() + " is revoked by " + by)
+                .help("generate a new host key; a revoked key is never accepted")
+                .evidence(List.of("received: " + presented));
     }
 
     /**
-     * The host does not let the user in.
+     * Authentication failed.
      *
-     * @param tried what was offered
+     * @param tried the credentials offered
      * @param allowed the methods that the host allows
-     * @param partly whether something was accepted, but more is wanted
-     * @param left how many keys were not offered any more
+     * @param partly whether the host reported partial success
+     * @param left the number of keys not tried
      */
     Failure denied(
             List<String> tried,
@@ -375,65 +372,61 @@ record ConnectFailureExplainer(
         evidence.addAll(keys.notes());
         String why =
                 tried.isEmpty()
-                        ? "there is no key to log in with as " + settings.user()
+                        ? "no key is available to log in as " + settings.user()
                         : "user "
                                 + settings.user()
-                                + " is refused with "
+                                + " was denied with "
                                 + String.join(", ", tried);
         if (partly) {
-            why += "; the host accepts that, but wants a second login method";
+            why += "; the host accepted it, but requires a second authentication method";
         } else if (!allowed.isEmpty()) {
             why += "; the host allows " + String.join(", ", allowed);
             if (allowed.contains("gssapi-with-mic")) {
-                why += " (tickets of Kerberos are not used)";
+                why += " (Kerberos tickets are not supported)";
             }
         }
         if (left > 0) {
             why +=
-                    "; not tried, because the host allows no more attempts: "
+                    "; not tried because the host allows no more attempts: "
                             + left
                             + (left == 1 ? " key" : " keys");
         }
-        List<String> late = outdated(tried, keys);
-        for (String note : Stream.concat(late.stream(), keys.notes().stream()).toList()) {
+        List<String> expired = invalidCertificates(tried, keys);
+        for (String note : Stream.concat(expired.stream(), keys.notes().stream()).toList()) {
             why += "; " + note;
         }
         boolean wantsPassword =
                 !tried.contains(PASSWORD)
                         && (partly || !(allowed.isEmpty() || allowed.contains("publickey")));
         return failure(
-                        late.isEmpty() && wantsPassword
+                        expired.isEmpty() && wantsPassword
                                 ? SshReason.PASSWORD_REQUIRED
                                 : SshReason.LOGIN_DENIED)
                 .why(why)
                 .help(
-                        !late.isEmpty()
-                                ? "have the key signed again by your certificate authority"
+                        !expired.isEmpty()
+                                ? "have your CA sign the key again"
                                 : wantsPassword
                                         ? PASSWORD_HELP
                                                 + (allowed.contains("password") ? "" : CODE_HELP)
-                                        : left > 0 ? NAME_KEY : mendLogin(keys, tried))
+                                        : left > 0 ? SPECIFY_KEY_HELP : loginHelp(keys, tried))
                 .evidence(evidence);
     }
 
     private static final String PASSWORD_HELP =
-            "-k asks for a password; ansible_password may hold one";
+            "use -k to prompt for a password, or set ansible_password";
 
     private static final String CODE_HELP =
-            "; for one-time codes, let this user in with a key alone (AuthenticationMethods in the"
-                    + " host's sshd_config)";
+            "; one-time codes are not supported, so allow key-only login for this user (AuthenticationMethods in the host's sshd_config)";
 
-    private static final String LOG_IN_FIRST =
-            "a jump host gets keys only: log in to it yourself first and keep that connection open"
-                    + " (ControlMaster and ControlPersist in your ssh configuration); it is used then";
+    private static final String JUMP_LOGIN_HELP =
+            "jump hosts support key authentication only; log in to it yourself first and keep that connection open (ControlMaster and ControlPersist in your ssh configuration), and Rappel will reuse it";
 
-    private static final String NAME_KEY =
-            "name the one key that the host knows: ansible_ssh_private_key_file, or IdentityFile with"
-                    + " IdentitiesOnly in the ssh configuration; for a key of the agent its .pub file will"
-                    + " do";
+    private static final String SPECIFY_KEY_HELP =
+            "specify the key that the host accepts: ansible_ssh_private_key_file, or IdentityFile with IdentitiesOnly in the ssh configuration; for an agent key, give its .pub file";
 
-    /** The certificates among what was tried that are not valid now. */
-    private static List<String> outdated(List<String> tried, Keyring keys) {
+    /** Describes the offered certificates that are expired or not yet valid. */
+    private static List<String> invalidCertificates(List<String> tried, Keyring keys) {
         return keys.offered().stream()
                 .filter(c -> tried.contains(c.name()))
                 .flatMap(c ->
@@ -441,29 +434,28 @@ record ConnectFailureExplainer(
                 .toList();
     }
 
-    private String mendLogin(Keyring keys, List<String> tried) {
+    private String loginHelp(Keyring keys, List<String> tried) {
         if (!keys.locked().isEmpty()) {
             return "ssh-add " + quoted(keys.locked().get(0).toString());
         }
-        List<Path> there = settings.identityFiles().stream().filter(Files::exists).toList();
+        List<Path> existing = settings.identityFiles().stream().filter(Files::exists).toList();
         Optional<Path> device =
-                there.stream()
+                existing.stream()
                         .filter(f -> !tried.contains(f.toString()))
                         .filter(PrivateKeyFiles::isOfSecurityKey)
                         .findFirst();
         if (device.isPresent()) {
             return "ssh-add " + quoted(device.get().toString());
         }
-        Optional<Path> key = there.stream().filter(f -> !keys.objectsTo(f)).findFirst();
-        if (key.isEmpty() && !there.isEmpty()) {
-            return "mend "
-                    + there.getFirst()
-                    + ", or name another key: ansible_ssh_private_key_file";
+        Optional<Path> key = existing.stream().filter(f -> !keys.objectsTo(f)).findFirst();
+        if (key.isEmpty() && !existing.isEmpty()) {
+            return "fix "
+                    + existing.getFirst()
+                    + ", or set ansible_ssh_private_key_file to another key";
         } else if (key.isEmpty()) {
             return settings.identityFiles().size() == 1
-                    ? "name a key that is there: ansible_ssh_private_key_file"
-                    : "name a key with ansible_ssh_private_key_file, or make one: ssh-keygen -t"
-                            + " ed25519";
+                    ? "set ansible_ssh_private_key_file to an existing key"
+                    : "set ansible_ssh_private_key_file, or generate a key: ssh-keygen -t ed25519";
         }
         List<String> words = new ArrayList<>(List.of("ssh-copy-id", "-i", key.get().toString()));
         if (settings.port() != 22) {
@@ -472,7 +464,7 @@ record ConnectFailureExplainer(
         jump.ifPresent(j -> words.addAll(List.of("-o", "ProxyJump=" + j)));
         words.add(settings.user() + "@" + settings.address());
         return String.join(" ", words.stream().map(ConnectFailureExplainer::quoted).toList())
-                + ", or another user: ansible_user";
+                + ", or set ansible_user to another user";
     }
 
     private static String seconds(Duration time) {

@@ -14,27 +14,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A host with some user's rights. */
+/** Access to a connected host as a specific user. */
 final class ConnectedHost implements HostAccess {
-    private static final Duration READING = Duration.ofMinutes(2);
-    private static final int MOST = 512 * 1024 * 1024;
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_READ_BYTES = 512 * 1024 * 1024;
 
-    private final HostConnection link;
-    private final RunAs rights;
-    private final UploadPriority way;
+    private final HostConnection hostConnection;
+    private final RunAs runAs;
+    private final UploadPriority priority;
 
     /**
-     * @param way that of all hosts of the run
+     * @param priority shared by all hosts of the run
      */
-    ConnectedHost(HostConnection link, RunAs rights, UploadPriority way) {
-        this.link = link;
-        this.rights = rights;
-        this.way = way;
+    ConnectedHost(HostConnection hostConnection, RunAs runAs, UploadPriority priority) {
+        this.hostConnection = hostConnection;
+        this.runAs = runAs;
+        this.priority = priority;
     }
 
     @Override
     public String name() {
-        return link.target().name();
+        return hostConnection.target().name();
     }
 
     @Override
@@ -42,13 +42,13 @@ final class ConnectedHost implements HostAccess {
         return switch (script.impact()) {
             case Script.Impact.None _ -> reply(script);
             case Script.Impact.Shared shared ->
-                    link.answers().of(rights, shared, () -> reply(script));
+                    hostConnection.answers().of(runAs, shared, () -> reply(script));
             case Script.Impact.Any _ -> {
-                link.answers().forget();
+                hostConnection.answers().forget();
                 try {
                     yield reply(script);
                 } finally {
-                    link.answers().forget();
+                    hostConnection.answers().forget();
                 }
             }
         };
@@ -58,12 +58,13 @@ final class ConnectedHost implements HostAccess {
     public void look(List<Script> scripts, Consumer<ScriptResult> replies)
             throws Failure, InterruptedException {
         if (!scripts.isEmpty()) {
-            link.run(rights, scripts, RemoteShell.MOST, output -> replies.accept(reply(output)));
+            hostConnection.run(
+                    runAs, scripts, RemoteShell.MOST, output -> replies.accept(reply(output)));
         }
     }
 
     private ScriptResult reply(Script script) throws Failure, InterruptedException {
-        return reply(link.run(rights, script, RemoteShell.MOST));
+        return reply(hostConnection.run(runAs, script, RemoteShell.MOST));
     }
 
     private static ScriptResult reply(ScriptOutput output) {
@@ -72,56 +73,56 @@ final class ConnectedHost implements HostAccess {
 
     @Override
     public void upload(Upload upload) throws Failure, InterruptedException {
-        link.answers().forget();
+        hostConnection.answers().forget();
         try {
-            new FileUpload(link, rights, upload, way).run();
+            new FileUpload(hostConnection, runAs, upload, priority).run();
         } finally {
-            link.answers().forget();
+            hostConnection.answers().forget();
         }
     }
 
     @Override
     public Optional<byte[]> read(String path, long limit) throws Failure, InterruptedException {
-        if (limit < 0 || limit > MOST) {
+        if (limit < 0 || limit > MAX_READ_BYTES) {
             throw new IllegalArgumentException("cannot read " + limit + " bytes at once");
         }
-        // One byte more than allowed shows that there is more; a size asked for beforehand would
-        // be 0 for what the kernel makes up.
+        // Read one extra byte to detect an oversized file. Checking the size first would not work:
+        // files in
+        // /proc and /sys report 0.
         ScriptOutput output =
-                link.run(
-                        rights,
+                hostConnection.run(
+                        runAs,
                         Script.of(
                                 "exec head -c \"$2\" -- \"$1\"",
-                                READING,
+                                READ_TIMEOUT,
                                 new Value.Text(path),
                                 new Value.Whole(limit + 1)),
                         (int) Math.max(RemoteShell.MOST, limit + 1));
         if (output.status() == 0) {
             if (output.out().length > limit) {
-                throw unread(path)
-                        .why("it is larger than the %d bytes that were expected".formatted(limit));
+                throw readFailure(path).why("it exceeds the limit of %d bytes".formatted(limit));
             }
             return Optional.of(output.out());
         }
-        String said = String.join(" ", ShellQuoting.lastLines(output.errText(), 1));
-        if (said.endsWith("No such file or directory") || said.endsWith("Not a directory")) {
+        String error = String.join(" ", ShellQuoting.lastLines(output.errText(), 1));
+        if (error.endsWith("No such file or directory") || error.endsWith("Not a directory")) {
             return Optional.empty();
         }
-        throw unread(path).why(said);
+        throw readFailure(path).why(error);
     }
 
-    private Failure unread(String path) {
+    private Failure readFailure(String path) {
         return Failure.of(Failure.Kind.FAILED, "cannot read %s on %s".formatted(path, name()));
     }
 
     @Override
     public ByteChannel connect(String address, int port, Duration deadline)
             throws Failure, InterruptedException {
-        return TunnelChannel.open(link.connection(), address, port, deadline);
+        return TunnelChannel.open(hostConnection.connection(), address, port, deadline);
     }
 
     @Override
     public ConnectionCache connectionCache() {
-        return link.kept(rights);
+        return hostConnection.kept(runAs);
     }
 }

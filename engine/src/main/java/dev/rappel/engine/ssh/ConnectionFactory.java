@@ -3,13 +3,13 @@ package dev.rappel.engine.ssh;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 
-/** Makes connections to hosts. Safe for many threads. */
+/** Opens SSH connections. Thread-safe. */
 interface ConnectionFactory {
     /**
-     * Connects and logs in.
+     * Connects and authenticates.
      *
-     * @param deadline the longest it may take, with all jump hosts on the way
-     * @throws Failure of kind UNREACHABLE, complete with what to do about it
+     * @param deadline the overall timeout, including all jump hosts
+     * @throws Failure of kind UNREACHABLE, with a suggested fix
      */
     SshConnection connect(SshTarget target, Duration deadline) throws Failure, InterruptedException;
 }

@@ -3,12 +3,15 @@ package dev.rappel.engine.ssh;
 import dev.rappel.engine.module.HostFileDigest;
 
 /**
- * The script that puts a file in place on a host, wherever its bytes come from, unless it is there.
- * Each script gets $1 a word of ours that what it says begins with, $2 the file's path, $3 its
- * SHA-256, $4 its size in bytes, $5 its mode and $6 its owner, which may be empty.
+ * Scripts that atomically install a file on a host. Each takes $1 a marker that prefixes its status
+ * lines, $2 the path, $3 the SHA-256, $4 the size in bytes, $5 the mode and $6 the owner (may be
+ * empty).
  */
 final class FileInstallScript {
-    /** Ends with 10 where the file is not there yet, and else sees to its mode and owner. */
+    /**
+     * Exits with 10 unless the file already has the right content; otherwise fixes its mode and
+     * owner.
+     */
     static final String THERE =
             HostFileDigest.SCRIPT
                     + """
@@ -27,10 +30,10 @@ final class FileInstallScript {
                     [ "$(stat -c %a "$t")" = "$mode" ] || chmod "$mode" "$t" || exit 11
                     """;
 
-    // A large file is made durable block by block. Were all of it left to the end, whoever waits
-    // for a small file to become durable, as databases do with each write, would wait for this one.
-    //
-    // The file's place in SELinux: as the one it replaces, else as the rules for its path say.
+    // A large file is synced block by block: one big flush at the end would stall the small fsyncs
+    // that
+    // databases issue on every write. The SELinux context is copied from the replaced file, or else
+    // restored from the policy for the path.
     private static final String PLACE =
             HostFileDigest.SCRIPT
                     + """
@@ -95,12 +98,11 @@ final class FileInstallScript {
                     }
                     """;
 
-    /**
-     * Takes the bytes from its input, on a channel of its own, and says when it is ready for them.
-     */
-    // SSH has proven each byte that comes this way, and the sender holds back the last of them
-    // until it has seen that the file is still the one whose hash it named. To hash all of it again
-    // here would take longer than the way did.
+    /** Reads the content from stdin on a dedicated channel, after printing that it is ready. */
+    // The content is not hashed again on the host, which would take longer than the transfer. SSH
+    // guarantees integrity, and the sender withholds the last chunk until it has verified that the
+    // local
+    // file still matches the hash.
     static final String RECEIVED =
             ShellProcessId.NAME_ITSELF
                     + PLACE
@@ -109,7 +111,7 @@ final class FileInstallScript {
                     place receive
                     """;
 
-    /** $7 the bytes. */
+    /** Takes the content as $7. */
     static final String GIVEN =
             "# Puts a small file in place\n"
                     + PLACE
@@ -119,7 +121,7 @@ final class FileInstallScript {
                     place take
                     """;
 
-    /** $7 the folder of files that were sent early; ends with 10 where this one is not there. */
+    /** Installs a prefetched file from the directory $7; exits with 10 if it is not there. */
     static final String EARLY =
             "# Puts a file in place that was sent early\n"
                     + PLACE

@@ -20,94 +20,97 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One file on its way to a host. */
+/** Uploads one file to a host. */
 final class FileUpload {
     private static final Logger LOG = LoggerFactory.getLogger(FileUpload.class);
 
-    /** The longest time in which the host may take no byte at all. */
-    private static final Duration STALL = Duration.ofSeconds(60);
+    /** How long the host may go without accepting any data. */
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
-    /** The longest time in which it may read what it has, or make that durable. */
-    private static final Duration SETTLING = Duration.ofMinutes(5);
+    /** How long the host may take to hash or sync the file. */
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(5);
 
-    /** Bytes; a channel of its own takes longer to open than so much takes on a shell's input. */
-    private static final long SMALL = 64 * 1024;
+    /**
+     * Up to this many bytes, sending through an existing shell is faster than opening a channel.
+     */
+    private static final long MAX_INLINE_BYTES = 64 * 1024;
 
-    /** Begins what the host says of a file, on a shell. */
-    private static final String WORD = "file";
+    /** Prefixes the install script's status lines when it runs on a shared shell. */
+    private static final String MARKER = "file";
 
     private static final String DONE = "done";
     private static final String FAIL = "fail ";
 
-    /** A script's way to say that a file is not there. */
-    private static final int NOT_THERE = 10;
+    /** The exit status with which a script reports that the file is missing. */
+    private static final int EXIT_MISSING = 10;
 
-    private final HostConnection link;
-    private final RunAs rights;
+    private final HostConnection hostConnection;
+    private final RunAs runAs;
     private final Upload upload;
-    private final UploadPriority way;
+    private final UploadPriority priority;
     private final String mode;
 
-    FileUpload(HostConnection link, RunAs rights, Upload upload, UploadPriority way) {
-        this.link = link;
-        this.rights = rights;
+    FileUpload(HostConnection hostConnection, RunAs runAs, Upload upload, UploadPriority priority) {
+        this.hostConnection = hostConnection;
+        this.runAs = runAs;
         this.upload = upload;
-        this.way = way;
-        // As stat prints it, so that the two can be compared.
+        this.priority = priority;
+        // Normalized to stat's format for comparison.
         this.mode = Integer.toOctalString(Integer.parseInt(upload.mode(), 8));
     }
 
-    /** Puts the file in place unless it is there. */
+    /** Installs the file unless it is already up to date. */
     void run() throws Failure, InterruptedException {
-        if (!upload.differs() && isThere()) {
+        if (!upload.differs() && isUpToDate()) {
             return;
         }
         boolean placed =
                 switch (upload.content()) {
                     case FileContent.Inline(var text, var _, var size) ->
-                            size <= SMALL
-                                    // No shell can hold such a text.
+                            size <= MAX_INLINE_BYTES
+                                    // Shell variables cannot hold NUL.
                                     && ShellQuoting.word(text).indexOf('\0') < 0
-                                    && place(FileInstallScript.GIVEN, text);
+                                    && install(FileInstallScript.GIVEN, text);
                     case FileContent.Local(var _, var _, var size) ->
                             size > Upload.LARGE
                                     && !upload.isEarly()
-                                    && place(FileInstallScript.EARLY, new Value.Text(Upload.EARLY));
+                                    && install(
+                                            FileInstallScript.EARLY, new Value.Text(Upload.EARLY));
                 };
         if (!placed) {
             try {
-                link.data(rights, this::send);
+                hostConnection.data(runAs, this::send);
             } catch (IOException e) {
                 throw lost(String.valueOf(e.getMessage())).cause(e);
             }
         }
     }
 
-    private boolean isThere() throws Failure, InterruptedException {
-        ScriptOutput there = ask(FileInstallScript.THERE);
-        return switch (there.status()) {
+    private boolean isUpToDate() throws Failure, InterruptedException {
+        ScriptOutput check = runScript(FileInstallScript.THERE);
+        return switch (check.status()) {
             case 0 -> true;
-            case NOT_THERE -> false;
-            default -> throw failed(String.join(" ", ShellQuoting.lastLines(there.errText(), 1)));
+            case EXIT_MISSING -> false;
+            default -> throw failed(String.join(" ", ShellQuoting.lastLines(check.errText(), 1)));
         };
     }
 
     /**
-     * Lets the host put the file in place with what it has, or is given with the script.
+     * Installs the file from content that is already on the host or passed as an argument.
      *
-     * @return whether it had all of it
+     * @return false if the content was not available
      */
-    private boolean place(String script, Value last) throws Failure, InterruptedException {
+    private boolean install(String script, Value last) throws Failure, InterruptedException {
         ScriptOutput output;
         try {
-            output = ask(script, last);
+            output = runScript(script, last);
         } catch (Failure e) {
             throw e.kind() == Failure.Kind.UNREACHABLE ? lost(e.why()).cause(e) : e;
         }
-        if (output.status() == NOT_THERE) {
+        if (output.status() == EXIT_MISSING) {
             return false;
         }
-        String answer = answer(output.outText(), WORD, DONE);
+        String answer = answer(output.outText(), MARKER, DONE);
         if (answer.isEmpty()) {
             throw failed(String.join(" ", ShellQuoting.lastLines(output.errText(), 1)));
         }
@@ -116,22 +119,23 @@ final class FileUpload {
     }
 
     /**
-     * Runs a script of {@link FileInstallScript} on a shell; {@code more} are its last parameters.
+     * Runs a {@link FileInstallScript} script, with {@code more} appended to the common parameters.
      */
-    private ScriptOutput ask(String script, Value... more) throws Failure, InterruptedException {
+    private ScriptOutput runScript(String script, Value... more)
+            throws Failure, InterruptedException {
         List<Value> parameters =
                 new ArrayList<>(
                         List.of(
-                                new Value.Text(WORD),
+                                new Value.Text(MARKER),
                                 new Value.Text(upload.target()),
                                 new Value.Text(upload.content().sha256()),
                                 new Value.Whole(upload.content().size()),
                                 new Value.Text(mode),
                                 new Value.Text(upload.owner().orElse(""))));
         Collections.addAll(parameters, more);
-        return link.run(
-                rights,
-                Script.of(script, SETTLING, parameters.toArray(Value[]::new)),
+        return hostConnection.run(
+                runAs,
+                Script.of(script, SYNC_TIMEOUT, parameters.toArray(Value[]::new)),
                 RemoteShell.MOST);
     }
 
@@ -141,36 +145,39 @@ final class FileUpload {
         boolean done = false;
         Optional<ShellProcessId> receiver = Optional.empty();
         try {
-            String word = SudoShell.nonce();
+            String marker = SudoShell.nonce();
             String line =
                     "/bin/sh -c %s %s %s %s %s %d %s %s || exit\n"
                             .formatted(
                                     ShellQuoting.quoted(FileInstallScript.RECEIVED),
                                     ShellProcessId.MARK,
-                                    word,
+                                    marker,
                                     ShellQuoting.quoted(upload.target()),
                                     upload.content().sha256(),
                                     upload.content().size(),
                                     mode,
                                     ShellQuoting.quoted(upload.owner().orElse("")));
-            // The shell reads on only where all bytes of the file were taken: they are no commands.
+            // The shell exits unless the script consumed the whole file, so content is never run as
+            // commands.
             byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-            int _ = exec.send(bytes, bytes.length, STALL);
-            receiver = ShellProcessId.of(expect(exec, word, "ready", STALL));
+            int _ = exec.send(bytes, bytes.length, STALL_TIMEOUT);
+            receiver = ShellProcessId.of(expect(exec, marker, "ready", STALL_TIMEOUT));
             long ready = System.nanoTime();
             try {
-                PlatformThread.run("send to " + link.target().name(), () -> pass(exec));
-            } catch (Failure ours) {
-                // It lacks bytes, so it drops the others as soon as it knows that none will come.
-                done = exec.endInput(STALL);
-                throw ours;
+                PlatformThread.run(
+                        "send to " + hostConnection.target().name(),
+                        () -> transferWithPriority(exec));
+            } catch (Failure failure) {
+                // The host has an incomplete file and discards it at end of input.
+                done = exec.endInput(STALL_TIMEOUT);
+                throw failure;
             }
             long sent = System.nanoTime();
-            String _ = expect(exec, word, DONE, SETTLING);
+            String _ = expect(exec, marker, DONE, SYNC_TIMEOUT);
             done = true;
             LOG.debug(
                     "{}: {} ms to open, {} ms to send, {} ms to settle {} bytes as {}",
-                    link.target().name(),
+                    hostConnection.target().name(),
                     (ready - began) / 1_000_000,
                     (sent - ready) / 1_000_000,
                     (System.nanoTime() - sent) / 1_000_000,
@@ -178,36 +185,36 @@ final class FileUpload {
                     upload.target());
         } finally {
             if (!done) {
-                receiver.ifPresent(process -> end(connection, process));
+                receiver.ifPresent(process -> killReceiver(connection, process));
             }
         }
     }
 
-    /** Ends the transfer; the host may have all bytes, and be about to put the file in place. */
-    private void end(SshConnection connection, ShellProcessId process) {
+    /** Kills the receiver, which may already have the whole file and be about to install it. */
+    private void killReceiver(SshConnection connection, ShellProcessId process) {
         boolean gone = false;
         try {
-            gone = connection.isAlive() && ProcessTree.kill(connection, rights, process);
+            gone = connection.isAlive() && ProcessTree.kill(connection, runAs, process);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             if (!gone) {
-                link.leaves(connection, rights, process);
+                hostConnection.leaves(connection, runAs, process);
             }
         }
     }
 
-    private void pass(RemoteCommand exec) throws Failure, InterruptedException {
+    private void transferWithPriority(RemoteCommand exec) throws Failure, InterruptedException {
         if (upload.isEarly()) {
-            pour(exec);
+            transfer(exec);
         } else {
-            try (var _ = way.take()) {
-                pour(exec);
+            try (var _ = priority.take()) {
+                transfer(exec);
             }
         }
     }
 
-    private void pour(RemoteCommand exec) throws Failure, InterruptedException {
+    private void transfer(RemoteCommand exec) throws Failure, InterruptedException {
         byte[] chunk = new byte[256 * 1024];
         long left = upload.content().size();
         try (InputStream bytes = open()) {
@@ -216,26 +223,24 @@ final class FileUpload {
                     && (count = bytes.read(chunk, 0, (int) Math.min(chunk.length, left))) > 0) {
                 left -= count;
                 if (upload.isEarly()) {
-                    way.give();
+                    priority.give();
                 }
                 if (left == 0
                         && upload.content() instanceof FileContent.Local(var file, var sha256, _)
                         && !LocalFileDigest.of(file).equals(sha256)) {
-                    throw failed("the file here has changed since it was looked at")
+                    throw failed("the local file has changed since it was hashed")
                             .help("plan again");
                 }
-                if (exec.send(chunk, count, STALL) < count) {
-                    // The host has ended it, and says why; or it takes nothing, and that shows
-                    // next.
+                if (exec.send(chunk, count, STALL_TIMEOUT) < count) {
+                    // The receiver exited or stalled; the caller's next read reports why.
                     return;
                 }
             }
         } catch (IOException e) {
-            throw failed("it cannot be read here: " + e.getMessage()).cause(e);
+            throw failed("cannot read the local file: " + e.getMessage()).cause(e);
         }
         if (left > 0) {
-            throw failed("the file here has become shorter since it was looked at")
-                    .help("plan again");
+            throw failed("the local file has shrunk since it was hashed").help("plan again");
         }
     }
 
@@ -248,15 +253,15 @@ final class FileUpload {
         };
     }
 
-    /** Waits for a word and returns the text behind it. */
-    private String expect(RemoteCommand exec, String word, String what, Duration time)
+    /** Waits for a status line and returns the text after the status. */
+    private String expect(RemoteCommand exec, String marker, String what, Duration time)
             throws Failure, InterruptedException {
         String answer =
                 exec.await(
                         (out, err) -> {
                             String all = new String(out.all(), StandardCharsets.UTF_8);
-                            String said = answer(all, word, what);
-                            return said.isEmpty() && !out.ended() ? null : said;
+                            String line = answer(all, marker, what);
+                            return line.isEmpty() && !out.ended() ? null : line;
                         },
                         System.nanoTime() + time.toNanos());
         if (answer == null) {
@@ -264,21 +269,23 @@ final class FileUpload {
         }
         if (answer.isEmpty()) {
             throw exec.broken()
-                    ? lost("it broke during the upload")
-                    : failed("the receiving command on the host ended early")
+                    ? lost("the connection dropped during the upload")
+                    : failed("the receiving command on the host exited early")
                             .evidence(ShellQuoting.lastLines(exec.rest(true), 5));
         }
         return checked(answer, what);
     }
 
-    /** The host's text behind a word; empty where the word has not come yet. */
-    private static String answer(String all, String word, String what) {
-        String whole = all.substring(0, all.lastIndexOf('\n') + 1);
-        return whole.lines()
+    /** Returns the first matching status line without its marker, or "" if none has arrived. */
+    private static String answer(String all, String marker, String what) {
+        String completeLines = all.substring(0, all.lastIndexOf('\n') + 1);
+        return completeLines
+                .lines()
                 .filter(line ->
-                        line.startsWith(word + " " + what) || line.startsWith(word + " " + FAIL))
+                        line.startsWith(marker + " " + what)
+                                || line.startsWith(marker + " " + FAIL))
                 .findFirst()
-                .map(line -> line.substring(word.length() + 1))
+                .map(line -> line.substring(marker.length() + 1))
                 .orElse("");
     }
 
@@ -293,25 +300,26 @@ final class FileUpload {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "lost the connection to %s; %s is unchanged or completely replaced"
-                                .formatted(link.target().name(), upload.target()))
+                                .formatted(hostConnection.target().name(), upload.target()))
                 .why(why);
     }
 
     private Failure failed(String why) {
         return Failure.of(
                         Failure.Kind.FAILED,
-                        "cannot put %s on %s".formatted(upload.target(), link.target().name()))
+                        "cannot upload %s to %s"
+                                .formatted(upload.target(), hostConnection.target().name()))
                 .why(why)
                 .help(help(why));
     }
 
-    /** A way out of what the host's programs complain of; empty where that says all. */
+    /** Suggests a fix for an error from the host; "" if the error speaks for itself. */
     private String help(String why) {
         if (why.contains("No space left")) {
-            return "free some space there; the old file is unchanged";
+            return "free some disk space on the host; the old file is unchanged";
         }
         if (why.contains("resource busy")) {
-            return "something is mounted there: write to what `findmnt %s` shows, or unmount it"
+            return "the path is a mount point: write to the source that `findmnt %s` shows, or unmount it"
                     .formatted(upload.target());
         }
         return why.contains("Permission denied") || why.contains("not permitted")

@@ -26,52 +26,52 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One host of a run: its connection, made when it is first needed and made anew when it broke, and
- * the shells on it that wait for work. Safe for many threads.
+ * The connection to one host of a run and its pool of idle shells. Connects lazily and reconnects
+ * after a connection loss. Thread-safe.
  */
 final class HostConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HostConnection.class);
 
-    /** Long enough for a chain of jump hosts; each hop has a deadline of its own. */
+    /** Long enough for a chain of jump hosts; each hop also has its own timeout. */
     static final Duration CONNECTING = Duration.ofSeconds(60);
 
-    /** A host that was just logged in to, and takes longer, has a trouble. */
-    private static final Duration ANEW = Duration.ofSeconds(20);
+    /** Timeout for a test login to a host that is already connected. */
+    private static final Duration TEST_LOGIN_TIMEOUT = Duration.ofSeconds(20);
 
-    /** A host has room for ten sessions: these, the lock, and two for the data of files. */
-    private static final int SHELLS = 6;
+    /** sshd allows ten sessions by default: these shells, the lock and two for uploads. */
+    private static final int MAX_SHELLS = 6;
 
     private final SshTarget target;
     private final ConnectionFactory connector;
     private final Semaphore connecting;
-    private final Semaphore shells = new Semaphore(SHELLS);
+    private final Semaphore shells = new Semaphore(MAX_SHELLS);
     private final Semaphore data = new Semaphore(2);
-    private final ReentrantLock making = new ReentrantLock();
+    private final ReentrantLock mutex = new ReentrantLock();
     private final Map<RunAs, ArrayDeque<RemoteShell>> idle = new HashMap<>();
-    private final Map<RunAs, ConnectionCache> kept = new ConcurrentHashMap<>();
-    private final ObservationCache answers = new ObservationCache();
+    private final Map<RunAs, ConnectionCache> caches = new ConcurrentHashMap<>();
+    private final ObservationCache observations = new ObservationCache();
     private @Nullable SshConnection connection;
     private @Nullable HostLock held;
     private Optional<String> holder = Optional.empty();
     private boolean closed;
     private final Deque<Unfinished> unfinished = new ConcurrentLinkedDeque<>();
 
-    private final Deque<Taker> takers = new ArrayDeque<>();
+    private final Deque<Taker> uploadShells = new ArrayDeque<>();
 
-    /** A shell whose input is free for data. */
+    /** A shell whose stdin is available for upload data. */
     private record Taker(SshConnection on, RunAs rights, RemoteCommand shell) {}
 
-    /** Ends what was kept of connections that broke. */
-    private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
+    /** Pending cleanup of objects that were cached for lost connections. */
+    private final Queue<Runnable> pendingCleanup = new ConcurrentLinkedQueue<>();
 
-    /** A script that may still be at work because its connection broke. */
+    /** A script that may still be running because its connection was lost. */
     private record Unfinished(SshConnection on, RunAs rights, ShellProcessId process) {}
 
     private final RunLocks locks;
 
     /**
-     * @param connecting how many hosts may be connected to at the same time
-     * @param locks those of all hosts of the run
+     * @param connecting limits concurrent connection attempts
+     * @param locks the run's locks on all hosts
      */
     HostConnection(
             SshTarget target, ConnectionFactory connector, Semaphore connecting, RunLocks locks) {
@@ -85,26 +85,27 @@ final class HostConnection {
         return target;
     }
 
-    /** The connection, which is made when there is none that lives. */
+    /** Returns the live connection, connecting if necessary. */
     SshConnection connection() throws Failure, InterruptedException {
         return connection(CONNECTING);
     }
 
     /**
-     * @param most the longest that connecting may take
+     * @param limit the connect timeout
      */
-    private SshConnection connection(Duration most) throws Failure, InterruptedException {
-        making.lockInterruptibly();
+    private SshConnection connection(Duration limit) throws Failure, InterruptedException {
+        mutex.lockInterruptibly();
         try {
-            SshConnection now = connection;
-            if (now != null && now.isAlive()) {
+            SshConnection current = connection;
+            if (current != null && current.isAlive()) {
                 if (holder.isPresent() && held != null && !held.holds()) {
-                    // Another name of the machine had it and its connection is gone, or somebody
-                    // has freed the host.
-                    retake(now, holder.get());
+                    // The lock was held through a lost connection to another alias of this machine,
+                    // or someone released it
+                    // manually.
+                    reacquireLock(current, holder.get());
                 }
-                endUnfinished(now);
-                return now;
+                killUnfinished(current);
+                return current;
             }
             if (closed) {
                 throw Failure.of(
@@ -115,121 +116,126 @@ final class HostConnection {
             connecting.acquire();
             long began = System.nanoTime();
             try {
-                now = connector.connect(target, most.compareTo(CONNECTING) < 0 ? most : CONNECTING);
-            } catch (Failure away) {
+                current =
+                        connector.connect(
+                                target, limit.compareTo(CONNECTING) < 0 ? limit : CONNECTING);
+            } catch (Failure failure) {
                 LOG.debug(
-                        "{}: {} ms, and not logged in: {}",
+                        "{}: login failed after {} ms: {}",
                         target.name(),
                         (System.nanoTime() - began) / 1_000_000,
-                        away.getMessage());
-                throw away;
+                        failure.getMessage());
+                throw failure;
             } finally {
                 connecting.release();
             }
             LOG.debug(
                     "{}: {} ms to log in", target.name(), (System.nanoTime() - began) / 1_000_000);
-            now.growsBy(() -> connector.connect(target, CONNECTING));
-            connection = now;
+            current.growsBy(() -> connector.connect(target, CONNECTING));
+            connection = current;
             if (holder.isPresent()) {
-                // It broke, and the lock went with it: nobody may have come in between.
-                retake(now, holder.get());
+                // The lock was lost with the old connection; check that no other run has taken it.
+                reacquireLock(current, holder.get());
             }
-            endUnfinished(now);
-            return now;
+            killUnfinished(current);
+            return current;
         } finally {
             unlock();
         }
     }
 
     /**
-     * Things that are kept end only when nobody waits for the connection any more: whoever makes or
-     * ends one may be waiting for it too.
+     * Releases the mutex, then runs pending cleanup. Cleanup must run outside the mutex, because
+     * code that creates or closes a cached object may be waiting for the connection.
      */
     private void unlock() {
-        making.unlock();
-        if (!making.isHeldByCurrentThread()) {
-            for (Runnable end = endings.poll(); end != null; end = endings.poll()) {
+        mutex.unlock();
+        if (!mutex.isHeldByCurrentThread()) {
+            for (Runnable end = pendingCleanup.poll(); end != null; end = pendingCleanup.poll()) {
                 end.run();
             }
         }
     }
 
-    /** Remembers what was not seen to its end, and may go on when the connection breaks. */
+    /** Records a script that did not finish and may survive the loss of its connection. */
     void leaves(SshConnection on, RunAs rights, ShellProcessId process) {
         unfinished.add(new Unfinished(on, rights, process));
     }
 
     /**
-     * Ends what still runs of scripts whose connection broke: nobody may look at the host, or take
-     * anything back there, while it goes on.
+     * Kills scripts left over from lost connections. The host must not be observed or rolled back
+     * while they are running.
      */
-    private void endUnfinished(SshConnection now) throws Failure, InterruptedException {
+    private void killUnfinished(SshConnection current) throws Failure, InterruptedException {
         for (Unfinished one : List.copyOf(unfinished)) {
-            if (one.on() == now) {
+            if (one.on() == current) {
                 continue;
             }
-            if (!ProcessTree.kill(now, one.rights(), one.process())) {
+            if (!ProcessTree.kill(current, one.rights(), one.process())) {
                 throw Failure.of(
-                                now.isAlive() ? Failure.Kind.FAILED : Failure.Kind.UNREACHABLE,
-                                "cannot stop a command that ran on %s when the connection broke"
+                                current.isAlive() ? Failure.Kind.FAILED : Failure.Kind.UNREACHABLE,
+                                "cannot stop a command that was running on %s when the connection was lost"
                                         .formatted(target.name()))
-                        .why("process %s may still be running there".formatted(one.process().pid()))
+                        .why(
+                                "process %s may still be running on the host"
+                                        .formatted(one.process().pid()))
                         .help(
-                                "see what it is: %s ps -fp %s"
-                                        .formatted(now.byHand(), one.process().pid()));
+                                "inspect it: %s ps -fp %s"
+                                        .formatted(current.byHand(), one.process().pid()));
             }
             boolean _ = unfinished.remove(one);
         }
     }
 
-    private void retake(SshConnection now, String who) throws Failure, InterruptedException {
+    private void reacquireLock(SshConnection current, String who)
+            throws Failure, InterruptedException {
         boolean taken = false;
         try {
-            held = locks.take(now, Optional.ofNullable(held), who);
+            held = locks.take(current, Optional.ofNullable(held), who);
             taken = true;
         } finally {
             if (!taken) {
-                now.close();
+                current.close();
                 connection = null;
             }
         }
     }
 
     private void drop() {
-        List<RemoteShell> gone = new ArrayList<>();
+        List<RemoteShell> stale = new ArrayList<>();
         synchronized (idle) {
-            idle.values().forEach(gone::addAll);
+            idle.values().forEach(stale::addAll);
             idle.clear();
         }
-        gone.forEach(RemoteShell::close);
-        kept.values().forEach(k -> endings.add(k.release()));
-        answers.forget();
+        stale.forEach(RemoteShell::close);
+        caches.values().forEach(k -> pendingCleanup.add(k.release()));
+        observations.forget();
         if (connection != null) {
             connection.close();
             connection = null;
         }
     }
 
-    /** Runs a script on a shell that has these rights. */
-    ScriptOutput run(RunAs rights, Script script, int most) throws Failure, InterruptedException {
+    /** Runs a script as the given user. */
+    ScriptOutput run(RunAs rights, Script script, int limit) throws Failure, InterruptedException {
         List<ScriptOutput> one = new ArrayList<>();
-        run(rights, List.of(script), most, one::add);
+        run(rights, List.of(script), limit, one::add);
         return one.getFirst();
     }
 
-    /** Runs scripts one after the other on one shell, which is given all of them at once. */
-    void run(RunAs rights, List<Script> scripts, int most, Consumer<ScriptOutput> outputs)
+    /** Runs scripts sequentially on one shell, sending them all at once. */
+    void run(RunAs rights, List<Script> scripts, int limit, Consumer<ScriptOutput> outputs)
             throws Failure, InterruptedException {
         shells.acquire();
         try {
             RemoteShell shell = shell(rights, CONNECTING);
             Stopwatch watch = new Stopwatch(scripts);
             try {
-                shell.run(scripts, most, watch.then(outputs));
+                shell.run(scripts, limit, watch.then(outputs));
             } finally {
                 shell.unfinished()
                         .ifPresent(process -> leaves(shell.connection(), shell.rights(), process));
-                giveBack(shell);
+                returnToPool(shell);
             }
         } finally {
             shells.release();
@@ -237,14 +243,14 @@ final class HostConnection {
     }
 
     /**
-     * Makes sure that there is a shell with these rights.
+     * Ensures that a shell for the given user is open.
      *
-     * @param connecting the longest that connecting may take, where that has to be done
+     * @param connecting the timeout if a connection is needed
      */
     void ready(RunAs rights, Duration connecting) throws Failure, InterruptedException {
         shells.acquire();
         try {
-            giveBack(shell(rights, connecting));
+            returnToPool(shell(rights, connecting));
         } finally {
             shells.release();
         }
@@ -252,8 +258,8 @@ final class HostConnection {
 
     private RemoteShell shell(RunAs rights, Duration connecting)
             throws Failure, InterruptedException {
-        SshConnection now = connection(connecting);
-        RunAs plain = plain(now, rights);
+        SshConnection current = connection(connecting);
+        RunAs plain = effectiveUser(current, rights);
         List<RemoteShell> others = new ArrayList<>();
         try {
             synchronized (idle) {
@@ -265,8 +271,9 @@ final class HostConnection {
                     }
                     others.add(shell);
                 }
-                // Room for one more: shells of other users that nobody uses give way. A permit is
-                // held for each shell that is used, this one among them.
+                // Close idle shells of other users to make room for a new one. Each shell in use,
+                // including this one,
+                // holds a permit.
                 int count = idle.values().stream().mapToInt(ArrayDeque::size).sum();
                 for (ArrayDeque<RemoteShell> some : idle.values()) {
                     while (count > shells.availablePermits() && !some.isEmpty()) {
@@ -279,23 +286,23 @@ final class HostConnection {
             others.forEach(RemoteShell::close);
         }
         try {
-            return RemoteShell.open(now, plain);
+            return RemoteShell.open(current, plain);
         } catch (Failure e) {
-            if (now.isAlive() && !RemoteShell.broke(e)) {
+            if (current.isAlive() && !RemoteShell.broke(e)) {
                 throw e;
             }
-            // It was just breaking and nothing was begun on it: so a new one, but only once.
-            now.close();
+            // The connection dropped before anything ran on it, so reconnect once.
+            current.close();
             return RemoteShell.open(connection(connecting), plain);
         }
     }
 
-    /** The same user, without sudo where it is the one that logs in. */
-    private static RunAs plain(SshConnection connection, RunAs rights) {
+    /** Drops sudo if the target user is the login user. */
+    private static RunAs effectiveUser(SshConnection connection, RunAs rights) {
         return SudoShell.needed(connection, rights) ? rights : RunAs.LOGIN;
     }
 
-    /** Tells the debug log how long each script took. */
+    /** Logs the duration of each script at debug level. */
     private final class Stopwatch {
         private final Iterator<Script> scripts;
         private long began = System.nanoTime();
@@ -306,20 +313,20 @@ final class HostConnection {
 
         Consumer<ScriptOutput> then(Consumer<ScriptOutput> next) {
             return output -> {
-                long now = System.nanoTime();
+                long current = System.nanoTime();
                 LOG.debug(
                         "{}: {} ms, status {}: {}",
                         target.name(),
-                        (now - began) / 1_000_000,
+                        (current - began) / 1_000_000,
                         output.status(),
                         ShellQuoting.title(scripts.next().text()));
-                began = now;
+                began = current;
                 next.accept(output);
             };
         }
     }
 
-    private void giveBack(RemoteShell shell) {
+    private void returnToPool(RemoteShell shell) {
         if (!shell.usable()) {
             shell.close();
             return;
@@ -329,32 +336,32 @@ final class HostConnection {
         }
     }
 
-    /** Something that is done with a shell whose input is free for data. */
+    /** An action on a shell whose stdin is available for upload data. */
     interface WithData {
         void on(SshConnection connection, RemoteCommand shell) throws Failure, InterruptedException;
     }
 
     /**
-     * Sends data to a shell with a channel of its own; no more than two at a time. One that took
-     * all of it takes the next, too: each new one costs a host what sudo does, and room for what
-     * waits in it, which sshd makes bit by bit.
+     * Runs a transfer on a shell with a dedicated channel, at most two at a time. The shell is
+     * reused after a successful transfer: a new one costs a sudo call, and sshd has to grow its
+     * buffers again.
      */
     void data(RunAs rights, WithData work) throws Failure, IOException, InterruptedException {
         data.acquire();
         try {
-            SshConnection now = connection();
-            Taker taker = taker(now, plain(now, rights));
-            boolean well = false;
+            SshConnection current = connection();
+            Taker uploadShell = uploadShell(current, effectiveUser(current, rights));
+            boolean succeeded = false;
             try {
-                work.on(now, taker.shell());
-                well = true;
+                work.on(current, uploadShell.shell());
+                succeeded = true;
             } finally {
-                if (well) {
-                    synchronized (takers) {
-                        takers.addFirst(taker);
+                if (succeeded) {
+                    synchronized (uploadShells) {
+                        uploadShells.addFirst(uploadShell);
                     }
                 } else {
-                    taker.shell().abandon();
+                    uploadShell.shell().abandon();
                 }
             }
         } finally {
@@ -362,37 +369,37 @@ final class HostConnection {
         }
     }
 
-    private Taker taker(SshConnection now, RunAs rights)
+    private Taker uploadShell(SshConnection current, RunAs rights)
             throws Failure, IOException, InterruptedException {
-        synchronized (takers) {
-            for (Taker one : List.copyOf(takers)) {
-                boolean usable = one.on() == now && !one.shell().ended();
+        synchronized (uploadShells) {
+            for (Taker one : List.copyOf(uploadShells)) {
+                boolean usable = one.on() == current && !one.shell().ended();
                 if (usable && one.rights().equals(rights)) {
-                    takers.remove(one);
+                    uploadShells.remove(one);
                     return one;
                 }
-                // A permit is held for each that is used, the one to come among them.
-                if (!usable || takers.size() > data.availablePermits()) {
-                    takers.remove(one);
+                // Each shell in use, including the one about to be opened, holds a permit.
+                if (!usable || uploadShells.size() > data.availablePermits()) {
+                    uploadShells.remove(one);
                     one.shell().finish();
                 }
             }
         }
-        boolean near = now.isNear();
-        RemoteCommand shell = SudoShell.shell(now, rights);
+        boolean near = current.isNear();
+        RemoteCommand shell = SudoShell.shell(current, rights);
         if (near) {
             shell.limitBufferedBytes();
         }
-        return new Taker(now, rights, shell);
+        return new Taker(current, rights, shell);
     }
 
-    /** Takes the host for this run alone, and again whenever the connection had to be made anew. */
+    /** Locks the host for this run. The lock is reacquired after every reconnect. */
     void lock(String who) throws Failure, InterruptedException {
-        making.lockInterruptibly();
+        mutex.lockInterruptibly();
         try {
-            SshConnection now = connection();
+            SshConnection current = connection();
             if (held == null || !held.holds()) {
-                held = locks.take(now, Optional.ofNullable(held), who);
+                held = locks.take(current, Optional.ofNullable(held), who);
             }
             holder = Optional.of(who);
         } finally {
@@ -400,59 +407,59 @@ final class HostConnection {
         }
     }
 
-    /** The first name by which this run has the machine, once it is locked. */
+    /** Returns the inventory name under which this run first locked the machine. */
     String machine() {
-        making.lock();
+        mutex.lock();
         try {
             return held == null ? target.name() : held.machine();
         } finally {
-            making.unlock();
+            mutex.unlock();
         }
     }
 
-    /** Ends what runs that are gone have left at work on the host, which must be locked. */
+    /** Kills processes left behind by dead runs. The host must be locked. */
     List<String> clear() throws Failure, InterruptedException {
-        making.lockInterruptibly();
+        mutex.lockInterruptibly();
         try {
-            SshConnection now = connection();
-            return held == null ? List.of() : held.clear(now);
+            SshConnection current = connection();
+            return held == null ? List.of() : held.clear(current);
         } finally {
             unlock();
         }
     }
 
-    /** Logs in once more, as far as a shell, and out again. */
+    /** Tests that a new login works and can start a shell. */
     void logIn() throws Failure, InterruptedException {
         connecting.acquire();
-        try (SshConnection fresh = connector.connect(target, ANEW)) {
+        try (SshConnection fresh = connector.connect(target, TEST_LOGIN_TIMEOUT)) {
             RemoteShell.open(fresh, RunAs.LOGIN).close();
         } finally {
             connecting.release();
         }
     }
 
-    /** Ends the connection at once, and with it the lock and all shells. */
+    /** Closes the connection immediately, which releases the lock and all shells. */
     void close() {
-        SshConnection now;
-        making.lock();
+        SshConnection current;
+        mutex.lock();
         try {
             closed = true;
-            now = connection;
+            current = connection;
         } finally {
-            making.unlock();
+            mutex.unlock();
         }
-        kept.values().forEach(ConnectionCache::close);
-        if (now != null) {
-            now.close();
+        caches.values().forEach(ConnectionCache::close);
+        if (current != null) {
+            current.close();
         }
     }
 
     ObservationCache answers() {
-        return answers;
+        return observations;
     }
 
-    /** The objects that modules keep as long as the connection lives. */
+    /** Returns the cache in which modules keep objects for the lifetime of the connection. */
     ConnectionCache kept(RunAs rights) {
-        return kept.computeIfAbsent(rights, _ -> new ConnectionCache());
+        return caches.computeIfAbsent(rights, _ -> new ConnectionCache());
     }
 }

@@ -11,105 +11,102 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 
-/**
- * The hosts of one run, each with one connection that is made when it is first needed. Safe for
- * many threads.
- */
+/** The hosts of one run, each with one lazily opened connection. Thread-safe. */
 public final class HostConnections implements Hosts, AutoCloseable {
-    /** More at a time are slower, and trouble a jump host. */
-    private static final int CONNECTING = 40;
+    /** More concurrent attempts are slower overall and can overload a jump host. */
+    private static final int MAX_CONCURRENT_CONNECTS = 40;
 
-    private static final Duration CLOSING = Duration.ofSeconds(3);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-    private final Map<String, HostConnection> links = new LinkedHashMap<>();
+    private final Map<String, HostConnection> connections = new LinkedHashMap<>();
 
-    private final UploadPriority way = new UploadPriority();
-    private final Runnable lastly;
+    private final UploadPriority uploadPriority = new UploadPriority();
+    private final Runnable onClose;
 
-    private HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable lastly) {
-        this.lastly = lastly;
-        Semaphore connecting = new Semaphore(CONNECTING);
+    private HostConnections(
+            List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
+        this.onClose = onClose;
+        Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
         RunLocks locks = new RunLocks();
         for (SshTarget target : targets) {
-            links.put(target.name(), new HostConnection(target, connector, connecting, locks));
+            connections.put(
+                    target.name(), new HostConnection(target, connector, connecting, locks));
         }
     }
 
-    /**
-     * Gets this process ready for connections, beside whatever else it does, such as reading files.
-     */
+    /** Initializes the SSH libraries in the background, while the caller loads its files. */
     public static void prepare() {
-        // The first connection would wait for what libraries do once.
+        // Otherwise the first connection pays for one-time initialization.
         Thread.ofPlatform().daemon().name("warm-up").start(SshAlgorithms::offered);
     }
 
     /**
-     * The hosts to work on; none is connected to yet.
+     * Creates the set of hosts without connecting to any.
      *
-     * @param passphrases where those of private keys come from
+     * @param passphrases supplies passphrases for private keys
      */
     public static HostConnections open(List<SshTarget> targets, KeyPassphraseSource passphrases) {
-        SshConnector wires = new SshConnector(passphrases);
-        return new HostConnections(targets, wires, wires::close);
+        SshConnector connector = new SshConnector(passphrases);
+        return new HostConnections(targets, connector, connector::close);
     }
 
     @Override
-    public HostAccess to(String host, RunAs rights) throws Failure, InterruptedException {
-        return to(host, rights, HostConnection.CONNECTING);
+    public HostAccess to(String host, RunAs runAs) throws Failure, InterruptedException {
+        return to(host, runAs, HostConnection.CONNECTING);
     }
 
     @Override
-    public HostAccess to(String host, RunAs rights, Duration connecting)
+    public HostAccess to(String host, RunAs runAs, Duration connecting)
             throws Failure, InterruptedException {
-        HostConnection link = link(host);
-        link.ready(rights, connecting);
-        return new ConnectedHost(link, rights, way);
+        HostConnection connection = connection(host);
+        connection.ready(runAs, connecting);
+        return new ConnectedHost(connection, runAs, uploadPriority);
     }
 
     @Override
     public void lock(String host, String holder) throws Failure, InterruptedException {
-        link(host).lock(holder);
+        connection(host).lock(holder);
     }
 
     @Override
     public String machine(String host) {
-        HostConnection link = links.get(host);
-        return link == null ? host : link.machine();
+        HostConnection connection = connections.get(host);
+        return connection == null ? host : connection.machine();
     }
 
     @Override
     public List<String> clear(String host) throws Failure, InterruptedException {
-        return link(host).clear();
+        return connection(host).clear();
     }
 
     @Override
     public void logIn(String host) throws Failure, InterruptedException {
-        link(host).logIn();
+        connection(host).logIn();
     }
 
-    private HostConnection link(String host) throws Failure {
-        HostConnection link = links.get(host);
-        if (link == null) {
-            throw Failure.of(Failure.Kind.USAGE, "there is no host " + host + " in this run")
-                    .why("the inventory does not have it, or does not say how it is reached")
+    private HostConnection connection(String host) throws Failure {
+        HostConnection connection = connections.get(host);
+        if (connection == null) {
+            throw Failure.of(Failure.Kind.USAGE, "unknown host " + host + " in this run")
+                    .why("it is not in the inventory, or has no connection settings")
                     .help("see `rappel inventory --host " + host + "`");
         }
-        return link;
+        return connection;
     }
 
-    /** Ends all connections, and with them all locks; scripts that run are left to themselves. */
+    /** Closes all connections, which releases all locks. Running scripts are not killed. */
     @Override
     public void close() {
-        closeLinks();
-        lastly.run();
+        closeConnections();
+        onClose.run();
     }
 
-    private void closeLinks() {
+    private void closeConnections() {
         List<Thread> closing = new ArrayList<>();
-        for (HostConnection link : links.values()) {
-            closing.add(Thread.ofVirtual().start(link::close));
+        for (HostConnection connection : connections.values()) {
+            closing.add(Thread.ofVirtual().start(connection::close));
         }
-        long end = System.nanoTime() + CLOSING.toNanos();
+        long end = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {
             for (Thread thread : closing) {
                 long left = end - System.nanoTime();

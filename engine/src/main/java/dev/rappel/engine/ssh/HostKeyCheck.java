@@ -17,44 +17,47 @@ import net.schmizz.sshj.common.SSHRuntimeException;
 import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 import org.jspecify.annotations.Nullable;
 
-/** Decides for one connection whether the host is the one that it should be. */
+/** Verifies the host key of one connection. */
 final class HostKeyCheck implements HostKeyVerifier {
     private static final long HOST_CERTIFICATE = 2;
 
     private final SshSettings settings;
     private final KnownKeys known;
-    private final ConnectFailureExplainer unreachable;
+    private final ConnectFailureExplainer explainer;
     private volatile @Nullable Failure refusal;
     private volatile @Nullable Failure changed;
 
     /**
-     * Finds what is known, once the connection stands: a {@code ProxyCommand} may have written it
-     * down a moment ago.
+     * Loads the known host keys. Called after connecting, because a {@code ProxyCommand} may have
+     * just added an entry.
      */
     interface KnownKeys {
         /**
-         * @param shown the host's key; empty as long as it has not shown one
+         * @param presented the host's key; empty until it has presented one
          */
-        KnownHosts of(Optional<PublicKeyBlob> shown) throws Failure, InterruptedException;
+        KnownHosts of(Optional<PublicKeyBlob> presented) throws Failure, InterruptedException;
     }
 
-    HostKeyCheck(SshSettings settings, KnownKeys known, ConnectFailureExplainer unreachable) {
+    HostKeyCheck(SshSettings settings, KnownKeys known, ConnectFailureExplainer explainer) {
         this.settings = settings;
         this.known = known;
-        this.unreachable = unreachable;
+        this.explainer = explainer;
     }
 
-    /** The reason why the host was refused; empty as long as it was not. */
+    /** Returns why the host key was rejected, if it was. */
     Optional<Failure> refusal() {
         return Optional.ofNullable(refusal);
     }
 
-    /** Whether the host was let through although it shows another key: no password for it then. */
+    /**
+     * Whether the connection was allowed despite a changed host key. No password is sent to such a
+     * host.
+     */
     boolean doubtful() {
         return changed != null;
     }
 
-    /** The failure that such a host would have met, had it not been let through. */
+    /** Returns the failure that the changed key would have caused under strict checking. */
     Optional<Failure> changed() {
         return Optional.ofNullable(changed);
     }
@@ -64,12 +67,12 @@ final class HostKeyCheck implements HostKeyVerifier {
         return known(Optional.empty()).map(k -> k.algorithms(settings.knownAs())).orElse(List.of());
     }
 
-    /** Empty where that cannot be found out: the host is refused then. */
-    private Optional<KnownHosts> known(Optional<PublicKeyBlob> shown) {
+    /** Returns empty if the known keys cannot be loaded, in which case the host is rejected. */
+    private Optional<KnownHosts> known(Optional<PublicKeyBlob> presented) {
         try {
-            return Optional.of(known.of(shown));
+            return Optional.of(known.of(presented));
         } catch (Failure e) {
-            refusal = unreachable.unchecked(e);
+            refusal = explainer.unchecked(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -83,40 +86,40 @@ final class HostKeyCheck implements HostKeyVerifier {
         if (all.isEmpty() || refusal != null || isRevoked(key, PublicKeyBlob.of(plain))) {
             return false;
         }
-        KnownHosts now = all.get();
-        Optional<String> doubt = Optional.empty();
+        KnownHosts knownHosts = all.get();
+        Optional<String> problem = Optional.empty();
         if (key instanceof Certificate<?> certificate) {
-            doubt = doubt(now, certificate);
-            if (doubt.isEmpty()) {
+            problem = doubt(knownHosts, certificate);
+            if (problem.isEmpty()) {
                 return true;
             }
-            // As for ssh: then the key inside has to be known by itself.
+            // Like ssh, fall back to checking the certificate's plain key.
         }
         PublicKeyBlob blob = PublicKeyBlob.of(plain);
-        KnownHosts.Verdict verdict = now.check(settings.knownAs(), blob);
+        KnownHosts.Verdict verdict = knownHosts.check(settings.knownAs(), blob);
         return switch (verdict) {
             case KnownHosts.Verdict.Trusted ignored -> true;
             case KnownHosts.Verdict.Revoked revoked ->
-                    refused(unreachable.revoked(blob, revoked.by().at()));
+                    reject(explainer.revoked(blob, revoked.by().at()));
             case KnownHosts.Verdict.Changed(var others) -> {
-                Failure failure = unreachable.changed(blob, others);
+                Failure failure = explainer.changed(blob, others);
                 if (settings.strictness() == SshSettings.Strictness.OFF) {
                     changed = failure;
                     yield true;
                 }
-                yield refused(failure);
+                yield reject(failure);
             }
             case KnownHosts.Verdict.Unknown ignored -> {
                 if (settings.strictness() == SshSettings.Strictness.STRICT) {
-                    yield refused(unreachable.unknown(blob, doubt));
+                    yield reject(explainer.unknown(blob, problem));
                 }
-                remember(blob);
+                addToKnownHosts(blob);
                 yield true;
             }
         };
     }
 
-    /** Whether the user's list of revoked keys has it; also where that list cannot be read. */
+    /** Whether the key is in {@code RevokedHostKeys}. Also true if that file cannot be read. */
     private boolean isRevoked(PublicKey key, PublicKeyBlob plain) {
         Optional<Path> file = settings.revokedKeys();
         if (file.isEmpty()) {
@@ -135,60 +138,60 @@ final class HostKeyCheck implements HostKeyVerifier {
                                                 certificate.getSerial(),
                                                 certificate.getId()));
             }
-            return has && !refused(unreachable.revoked(plain, file.get().toString()));
+            return has && !reject(explainer.revoked(plain, file.get().toString()));
         } catch (IOException | RuntimeException e) {
-            return !refused(unreachable.unreadable(file.get(), e));
+            return !reject(explainer.unreadable(file.get(), e));
         }
     }
 
-    private boolean refused(Failure failure) {
+    private boolean reject(Failure failure) {
         refusal = failure;
         return false;
     }
 
     /**
-     * The reason why a certificate is not valid; empty where it is. One that names no host counts
-     * for none, and one may name hosts by a pattern, both as in OpenSSH since 10.3.
+     * Returns why a certificate is invalid, or empty if it is valid. As in OpenSSH 10.3 and later,
+     * a certificate without principals matches no host, and principals may be patterns.
      */
-    private Optional<String> doubt(KnownHosts now, Certificate<?> certificate) {
+    private Optional<String> doubt(KnownHosts knownHosts, Certificate<?> certificate) {
         KnownHosts.HostName host = settings.knownAs();
         PublicKeyBlob signer = new PublicKeyBlob(certificate.getSignatureKey());
-        if (now.authority(host, signer).isEmpty()) {
+        if (knownHosts.authority(host, signer).isEmpty()) {
             return Optional.of(
-                    "no @cert-authority line for this host has its signer, "
+                    "no @cert-authority entry for this host matches its CA, "
                             + signer.fingerprint());
         }
-        if (now.check(host, signer) instanceof KnownHosts.Verdict.Revoked
-                || now.check(host, PublicKeyBlob.of(certificate.getKey()))
+        if (knownHosts.check(host, signer) instanceof KnownHosts.Verdict.Revoked
+                || knownHosts.check(host, PublicKeyBlob.of(certificate.getKey()))
                         instanceof KnownHosts.Verdict.Revoked) {
             return Optional.of("it is revoked");
         }
         if (certificate.getType() != HOST_CERTIFICATE) {
-            return Optional.of("it is a user's");
+            return Optional.of("it is a user certificate");
         }
         if (!certificate.getCritOptions().isEmpty()) {
             return Optional.of(
-                    "it holds under conditions only that hosts do not have: "
+                    "it has critical options, which host certificates do not support: "
                             + String.join(", ", certificate.getCritOptions().keySet()));
         }
-        Optional<String> late = CertificateValidity.doubt(certificate);
-        if (late.isPresent()) {
-            return late;
+        Optional<String> expired = CertificateValidity.doubt(certificate);
+        if (expired.isPresent()) {
+            return expired;
         }
         if (certificate.getValidPrincipals().isEmpty()) {
-            return Optional.of("it names no host (ssh-keygen -n)");
+            return Optional.of("it has no principals (ssh-keygen -n)");
         }
         try {
             return Optional.ofNullable(
                     KeyType.CertUtils.verifyHostCertificate(
                             PublicKeyBlob.of(certificate).bytes(), certificate, host.name()));
         } catch (Buffer.BufferException | SSHRuntimeException e) {
-            return Optional.of("it cannot be read: " + e.getMessage());
+            return Optional.of("it cannot be parsed: " + e.getMessage());
         }
     }
 
-    /** Writes a new host down, in the user's first file, one line at its end. */
-    private void remember(PublicKeyBlob key) {
+    /** Appends the host key to the user's first known_hosts file. */
+    private void addToKnownHosts(PublicKeyBlob key) {
         if (settings.userKnownHosts().isEmpty()) {
             return;
         }
@@ -204,24 +207,24 @@ final class HostKeyCheck implements HostKeyVerifier {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 return;
             }
-            Path folder = file.toAbsolutePath().getParent();
-            if (folder != null) {
-                Files.createDirectories(folder);
+            Path directory = file.toAbsolutePath().getParent();
+            if (directory != null) {
+                Files.createDirectories(directory);
             }
-            boolean ended = true;
+            boolean endsWithNewline = true;
             if (Files.isRegularFile(file)) {
                 byte[] all = Files.readAllBytes(file);
-                ended = all.length == 0 || all[all.length - 1] == '\n';
+                endsWithNewline = all.length == 0 || all[all.length - 1] == '\n';
             }
-            // One write of one line: appended whole, whoever else appends.
+            // A single write, so that concurrent appends do not interleave.
             Files.writeString(
                     file,
-                    ended ? line : "\n" + line,
+                    endsWithNewline ? line : "\n" + line,
                     StandardCharsets.ISO_8859_1,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
-            // As for ssh: the host is let through, and asked about again the next time.
+            // Like ssh, accept the host anyway; it will be unknown again next time.
         }
     }
 }

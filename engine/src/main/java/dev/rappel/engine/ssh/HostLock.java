@@ -13,20 +13,22 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * The lock of one run on a host. A process of its own on the host holds it, for as long as its
- * input is open: it ends with the connection, however that ends.
+ * A run's exclusive lock on a host. A dedicated process on the host holds it until its stdin
+ * closes, so the lock never outlives the connection.
  *
- * <p>What is locked is a folder that is on every host with systemd, is the same for every user and
- * need not be made; who has it stands in that process's own arguments. So nothing is left behind
- * that could be out of date or belong to the wrong user.
+ * <p>The lock is a flock on a directory that exists on every systemd host and is the same for all
+ * users. The holder's identity is stored in the process's arguments. No lock file is left behind to
+ * go stale or belong to the wrong user.
  */
 final class HostLock {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Begins the name of the process that holds a lock; the run's token follows. */
+    /** The name prefix of a lock-holding process; the run's token follows. */
     static final String NAME = "rappel-lock-";
 
-    /** $1 the run's process, $2 the lock's word, $3 who has it, $4 since when. */
+    /**
+     * Holds the lock. $1 the run's process, $2 the lock's nonce, $3 the holder, $4 the start time.
+     */
     private static final String HOLD =
             """
             echo "$2 taken"
@@ -34,9 +36,9 @@ final class HostLock {
             """;
 
     /**
-     * $1 the lock's word, $2 who asks, $3 {@link #HOLD}, $4 this run's token, $5 its process, $6
-     * {@link OrphanedScript#FIND}. Whoever asks must not have the name of a lock among its own
-     * arguments.
+     * Acquires the lock. $1 the lock's nonce, $2 the requester, $3 {@link #HOLD}, $4 this run's
+     * token, $5 its process, $6 {@link OrphanedScript#FIND}. No argument of the requester may look
+     * like a lock's process name.
      */
     private static final String TAKE =
             """
@@ -74,10 +76,10 @@ final class HostLock {
     private final String machine;
     private final RemoteCommand exec;
 
-    /** The lock's own word on the host, at the beginning of each of its lines. */
+    /** Identifies this lock on the host and prefixes each line of its output. */
     private final String word = SudoShell.nonce();
 
-    /** Scripts that earlier runs left at work there, and that are not ended yet. */
+    /** Scripts of earlier runs that are still running on the host. */
     private final Queue<OrphanedScript> orphans = new ConcurrentLinkedQueue<>();
 
     private HostLock(SshConnection connection, String machine, RemoteCommand exec) {
@@ -87,9 +89,9 @@ final class HostLock {
     }
 
     /**
-     * One that is about to be taken.
+     * Opens the shell for a lock, without acquiring it yet.
      *
-     * @param machine the first name by which this run has the machine
+     * @param machine the inventory name under which this run first locked the machine
      */
     static HostLock begin(SshConnection connection, String machine)
             throws Failure, InterruptedException {
@@ -110,24 +112,24 @@ final class HostLock {
         return word;
     }
 
-    /** The first name by which this run has the machine. */
+    /** Returns the inventory name under which this run first locked the machine. */
     String machine() {
         return machine;
     }
 
     /**
-     * Ends what runs that are gone have left at work on the host.
+     * Kills processes left behind by dead runs.
      *
-     * @return what that was, for people
-     * @throws Failure of kind LOCKED when it cannot be ended
+     * @return descriptions of the killed processes
+     * @throws Failure of kind LOCKED if one cannot be killed
      */
     List<String> clear(SshConnection now) throws Failure, InterruptedException {
-        List<String> ended = new ArrayList<>();
-        for (OrphanedScript one = orphans.poll(); one != null; one = orphans.poll()) {
-            one.end(now);
-            ended.add(one.told());
+        List<String> killed = new ArrayList<>();
+        for (OrphanedScript orphan = orphans.poll(); orphan != null; orphan = orphans.poll()) {
+            orphan.end(now);
+            killed.add(orphan.told());
         }
-        return ended;
+        return killed;
     }
 
     boolean holds() {
@@ -139,11 +141,11 @@ final class HostLock {
     }
 
     /**
-     * Takes it, or says who has it.
+     * Tries to acquire the lock.
      *
-     * @param token of this run
-     * @param holder who we are, for those who come later
-     * @return who has the host; empty when this one was taken
+     * @param token identifies this run
+     * @param holder describes this run to others that find the host locked
+     * @return the current holder, or empty if the lock was acquired
      */
     Optional<LockHolder> take(String token, String holder) throws Failure, InterruptedException {
         String who = holder.replaceAll("\\p{Cntrl}+", " ").strip();
@@ -158,26 +160,31 @@ final class HostLock {
                                 ShellQuoting.quoted(RappelProcessId.current().toString()),
                                 ShellQuoting.quoted(OrphanedScript.FIND));
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-        int _ = exec.send(bytes, bytes.length, PATIENCE);
-        List<String> said = answer(exec, word);
-        if (said.contains(TAKEN)) {
-            said.stream().map(OrphanedScript::of).flatMap(Optional::stream).forEach(orphans::add);
+        int _ = exec.send(bytes, bytes.length, TIMEOUT);
+        List<String> response = answer(exec, word);
+        if (response.contains(TAKEN)) {
+            response.stream()
+                    .map(OrphanedScript::of)
+                    .flatMap(Optional::stream)
+                    .forEach(orphans::add);
             return Optional.empty();
         }
-        if (!said.contains(LOCKED)) {
+        if (!response.contains(LOCKED)) {
             throw Failure.of(Failure.Kind.UNREACHABLE, "cannot lock " + connection.target().name())
-                    .why(after(FAILED, said).findFirst().orElse("the host did not answer"))
-                    .help("flock (of util-linux) must be there for " + connection.user());
+                    .why(after(FAILED, response).findFirst().orElse("the host did not respond"))
+                    .help("flock (from util-linux) must be available to " + connection.user());
         }
         return Optional.of(
-                LockHolder.of(after(WHO, said).toList())
+                LockHolder.of(after(WHO, response).toList())
                         .orElseThrow(() ->
                                 Failure.of(
                                                 Failure.Kind.LOCKED,
                                                 "another run is working on "
                                                         + connection.target().name())
-                                        .why("its owner is hidden from " + connection.user())
-                                        .help("wait for it to end")));
+                                        .why(
+                                                "the lock holder's process is not visible to "
+                                                        + connection.user())
+                                        .help("wait for it to finish")));
     }
 
     private static final String TAKEN = "taken";
@@ -185,8 +192,10 @@ final class HostLock {
     private static final String FAILED = "failed ";
     private static final String WHO = "who ";
 
-    private static Stream<String> after(String start, List<String> said) {
-        return said.stream().filter(l -> l.startsWith(start)).map(l -> l.substring(start.length()));
+    private static Stream<String> after(String start, List<String> response) {
+        return response.stream()
+                .filter(l -> l.startsWith(start))
+                .map(l -> l.substring(start.length()));
     }
 
     private static List<String> answer(RemoteCommand exec, String nonce)
@@ -207,7 +216,7 @@ final class HostLock {
                                             || all.stream().anyMatch(l -> l.startsWith(FAILED));
                             return done ? all : null;
                         },
-                        System.nanoTime() + PATIENCE.toNanos());
+                        System.nanoTime() + TIMEOUT.toNanos());
         return lines == null ? List.of() : lines;
     }
 }

@@ -40,10 +40,10 @@ import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimePublicKeyParameters;
 import org.bouncycastle.util.Arrays;
 
 /**
- * A key exchange that holds against quantum computers, for hosts whose sshd takes no other: a
- * secret that is sent in a capsule, and one that X25519 agrees on, are hashed into the key. OpenSSH
- * has them since 9.0 and 9.9, and the drafts draft-ietf-sshm-ntruprime-ssh and
- * draft-ietf-sshm-mlkem-hybrid-kex describe them.
+ * Post-quantum hybrid key exchange, for hosts whose sshd accepts nothing else. The session key is
+ * the hash of a KEM secret and an X25519 shared secret. Available in OpenSSH since 9.0 (sntrup761)
+ * and 9.9 (ML-KEM); specified in draft-ietf-sshm-ntruprime-ssh and
+ * draft-ietf-sshm-mlkem-hybrid-kex.
  */
 final class HybridKeyExchange extends KeyExchangeBase {
     static final Factory.Named<KeyExchange> MLKEM768 =
@@ -51,7 +51,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
     static final Factory.Named<KeyExchange> SNTRUP761 =
             new Named("sntrup761x25519-sha512", SHA512::new, Capsule::sntrup761);
 
-    /** The same, by the name that it had before it was described. */
+    /** The same algorithm under its pre-standard name. */
     static final Factory.Named<KeyExchange> SNTRUP761_OPENSSH =
             new Named("sntrup761x25519-sha512@openssh.com", SHA512::new, Capsule::sntrup761);
 
@@ -68,12 +68,12 @@ final class HybridKeyExchange extends KeyExchangeBase {
         }
     }
 
-    /** The message in which the host sends its secret. */
+    /** The client's side of the key encapsulation mechanism (KEM). */
     private static final class Capsule {
-        /** The key for that message. */
+        /** The public encapsulation key. */
         private final byte[] key;
 
-        /** Gets the secret out of it. */
+        /** Decapsulates the host's ciphertext. */
         private final EncapsulatedSecretExtractor opener;
 
         private Capsule(byte[] key, EncapsulatedSecretExtractor opener) {
@@ -110,7 +110,10 @@ final class HybridKeyExchange extends KeyExchangeBase {
         }
     }
 
-    /** The key, which these exchanges hash as a string; SSHJ asks a number for its bytes. */
+    /**
+     * The shared secret. These exchanges hash it as a string, but SSHJ expects a BigInteger and
+     * calls {@code toByteArray()}.
+     */
     private static final class Key extends BigInteger {
         private static final long serialVersionUID = 1L;
 
@@ -159,15 +162,15 @@ final class HybridKeyExchange extends KeyExchangeBase {
             throw failed("unexpected " + message);
         }
         try {
-            byte[] shown = packet.readBytes();
+            byte[] hostKeyBlob = packet.readBytes();
             byte[] reply = packet.readBytes();
             byte[] signed = packet.readBytes();
-            hostKey = new Buffer.PlainBuffer(shown).readPublicKey();
+            hostKey = new Buffer.PlainBuffer(hostKeyBlob).readPublicKey();
             key = new Key(digested(secrets(reply)));
             H =
                     digested(
                             initializedBuffer()
-                                    .putString(shown)
+                                    .putString(hostKeyBlob)
                                     .putBytes(sent)
                                     .putBytes(reply)
                                     .putMPInt(key)
@@ -182,7 +185,10 @@ final class HybridKeyExchange extends KeyExchangeBase {
     private byte[] secrets(byte[] reply) throws TransportException {
         int length = capsule.opener.getEncapsulationLength();
         if (reply.length != length + X25519PublicKeyParameters.KEY_SIZE) {
-            throw failed("the host's half is " + reply.length + " bytes long");
+            throw failed(
+                    "the host's key exchange reply has an invalid length of "
+                            + reply.length
+                            + " bytes");
         }
         byte[] agreed = new byte[X25519PrivateKeyParameters.SECRET_SIZE];
         curve.generateSecret(new X25519PublicKeyParameters(reply, length), agreed, 0);
@@ -202,7 +208,7 @@ final class HybridKeyExchange extends KeyExchangeBase {
         signature.initVerify(signer);
         signature.update(H, 0, H.length);
         if (!signature.verify(signed)) {
-            throw failed("the host did not sign it with its key");
+            throw failed("the host's key exchange signature is invalid");
         }
     }
 

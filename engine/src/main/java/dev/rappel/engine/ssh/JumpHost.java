@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A host through which others are reached.
+ * A host through which other hosts are reached.
  *
- * @param host its address, or an alias of the ssh configuration
- * @param arguments words for ssh that count for this hop only
+ * @param host an address, or an alias from the ssh configuration
+ * @param arguments ssh arguments for this hop only
  */
 record JumpHost(String host, Optional<String> user, OptionalInt port, List<String> arguments) {
     JumpHost {
@@ -18,9 +18,9 @@ record JumpHost(String host, Optional<String> user, OptionalInt port, List<Strin
     }
 
     /**
-     * Reads {@code ProxyJump}: {@code [user@]host[:port]} or {@code ssh://…}, separated by commas.
+     * Parses {@code ProxyJump}: comma-separated {@code [user@]host[:port]} or {@code ssh://…}.
      *
-     * @return empty when it cannot be read
+     * @return empty if it is malformed
      */
     static Optional<List<JumpHost>> chain(String text) {
         if (text.equals("none") || text.isEmpty()) {
@@ -78,13 +78,13 @@ record JumpHost(String host, Optional<String> user, OptionalInt port, List<Strin
     }
 
     /**
-     * Reads a {@code ProxyCommand} that only does by hand what {@code ProxyJump} does, as many
-     * inventories have it: {@code ssh -W %h:%p [-q] [options] host}.
+     * Parses a {@code ProxyCommand} that is equivalent to {@code ProxyJump}, as found in many
+     * inventories: {@code ssh -W %h:%p [-q] [options] host}.
      *
-     * @param here whose home folder the shell puts in the place of {@code ~}
-     * @return empty when it does anything else
+     * @param local supplies the home directory for {@code ~}
+     * @return empty for any other command
      */
-    static Optional<JumpHost> ofCommand(String command, LocalUserAndHost here) {
+    static Optional<JumpHost> ofCommand(String command, LocalUserAndHost local) {
         List<String> words = split(command);
         if (words.isEmpty() || !(words.get(0).equals("ssh") || words.get(0).endsWith("/ssh"))) {
             return Optional.empty();
@@ -101,14 +101,14 @@ record JumpHost(String host, Optional<String> user, OptionalInt port, List<Strin
                 forwards = isTarget(word.substring(2));
             } else if (List.of("-F", "-i", "-p", "-l", "-o", "-J").contains(word) && more) {
                 arguments.add(word);
-                arguments.add(here.withHome(words.get(++i)));
+                arguments.add(local.withHome(words.get(++i)));
             } else if (word.length() > 2 && word.matches("-[FiploJ].*")) {
                 arguments.add(word);
             } else if (word.equals("-4") || word.equals("-6")) {
                 arguments.add(word);
             } else if (!word.startsWith("-") && host.isEmpty()) {
                 host = Optional.of(word);
-            } else if (!NO_MATTER.contains(word)) {
+            } else if (!IGNORED_FLAGS.contains(word)) {
                 return Optional.empty();
             }
         }
@@ -118,20 +118,20 @@ record JumpHost(String host, Optional<String> user, OptionalInt port, List<Strin
                 : Optional.empty();
     }
 
-    private static final List<String> NO_MATTER = List.of("-q", "-a", "-A", "-x", "-T", "-C");
+    private static final List<String> IGNORED_FLAGS = List.of("-q", "-a", "-A", "-x", "-T", "-C");
 
     private static boolean isTarget(String word) {
         return word.equals("%h:%p") || word.equals("[%h]:%p");
     }
 
-    /** A command with more shell than spaces and quotes is not for us. */
+    /** Splits a command into arguments; returns none if it uses shell syntax beyond quoting. */
     private static List<String> split(String command) {
         return command.matches(".*[|&;<>$`\\\\(){}*].*")
                 ? List.of()
                 : SshConfigWords.of(command.startsWith("exec ") ? command.substring(5) : command);
     }
 
-    /** The same for all that go the same way. */
+    /** Returns a key that is equal for identical hops. */
     String key() {
         return user.orElse("") + "@" + host + ":" + port + Arrays.toString(arguments.toArray());
     }

@@ -9,8 +9,8 @@ import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 
 /**
- * Logs in with one key: asks whether it would do, and signs only then. Each key is tried with one
- * algorithm, because a server counts every try.
+ * Public key authentication that signs only after the server has accepted the key. Each key is
+ * tried with a single algorithm, because every attempt counts toward the server's limit.
  */
 final class KeyLogin extends AbstractAuthMethod {
     private final LoginKey credential;

@@ -3,17 +3,17 @@ package dev.rappel.engine.ssh;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The source of passphrases for private keys, mostly a person at a terminal. */
+/** Supplies passphrases for private keys, usually by prompting on the terminal. */
 @FunctionalInterface
 public interface KeyPassphraseSource {
-    /** Nobody can be asked. */
-    KeyPassphraseSource NONE = (key, again) -> Optional.empty();
+    /** Never supplies a passphrase. */
+    KeyPassphraseSource NONE = (key, retry) -> Optional.empty();
 
     /**
-     * The passphrase of a key; asked once per run for each key, again where it was wrong.
+     * Returns a key's passphrase. Called once per key and run, and again after a wrong passphrase.
      *
-     * @param again whether the one given before was wrong
-     * @return empty when there is none to be had
+     * @param retry whether the previous passphrase was wrong
+     * @return empty if none is available
      */
-    Optional<char[]> ask(Path key, boolean again) throws InterruptedException;
+    Optional<char[]> ask(Path key, boolean retry) throws InterruptedException;
 }

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The keys with which one host may be logged in to, in the order in which they are offered: those
- * that the configuration names, then the other ones of the agent.
+ * The keys for logging in to one host, in the order offered: the configured keys, then the agent's
+ * remaining keys.
  *
- * @param offered keys that can be used at once
- * @param locked files that need a passphrase
- * @param notes what else was looked at, and why it is no use; for messages
+ * @param offered keys that are ready to use
+ * @param locked key files that need a passphrase
+ * @param notes why other keys could not be used, for error messages
  */
 record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
-    private static final String SAYS = ": ";
+    private static final String SEPARATOR = ": ";
 
     Keyring {
         offered = List.copyOf(offered);
@@ -28,16 +28,16 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
 
     static Keyring of(SshSettings settings, PrivateKeyFiles files, Optional<String> given) {
         List<String> notes = new ArrayList<>();
-        // ssh itself leaves a file out of its settings that is named for one call and not there.
+        // ssh silently drops an explicitly given key file that does not exist.
         given.filter(f -> !Files.exists(Path.of(f)))
                 .ifPresent(f -> notes.add(f + " does not exist"));
-        List<SshAgent.Identity> held = List.of();
+        List<SshAgent.Identity> agentKeys = List.of();
         Optional<SshAgent> agent = settings.agent().map(SshAgent::new);
         if (agent.isPresent()) {
             try {
-                held = agent.get().identities();
+                agentKeys = agent.get().identities();
             } catch (IOException | RuntimeException e) {
-                notes.add("the agent at " + settings.agent().get() + " does not answer");
+                notes.add("the agent at " + settings.agent().get() + " is not responding");
                 agent = Optional.empty();
             }
         }
@@ -47,20 +47,22 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
         settings.certificateFiles()
                 .forEach(f -> PrivateKeyFiles.line(f).ifPresent(certificates::add));
         for (Path file : settings.identityFiles()) {
-            Optional<PublicKeyBlob> open = PrivateKeyFiles.open(file);
+            Optional<PublicKeyBlob> publicKey = PrivateKeyFiles.open(file);
             Optional<SshAgent.Identity> inAgent =
-                    held.stream().filter(h -> open.equals(Optional.of(h.key()))).findFirst();
+                    agentKeys.stream()
+                            .filter(h -> publicKey.equals(Optional.of(h.key())))
+                            .findFirst();
             if (inAgent.isPresent() && agent.isPresent()) {
-                SshAgent asked = agent.get();
+                SshAgent liveAgent = agent.get();
                 PublicKeyBlob key = inAgent.get().key();
-                add(offered, file, key, certificates, data -> asked.sign(key, data));
+                add(offered, file, key, certificates, data -> liveAgent.sign(key, data));
                 continue;
             }
             switch (files.load(file)) {
                 case PrivateKeyFiles.Loaded.Usable usable ->
                         add(offered, file, usable.shown(), certificates, files.signer(usable));
                 case PrivateKeyFiles.Loaded.Locked ignored -> locked.add(file);
-                case PrivateKeyFiles.Loaded.Bad bad -> notes.add(file + SAYS + bad.why());
+                case PrivateKeyFiles.Loaded.Bad bad -> notes.add(file + SEPARATOR + bad.why());
                 case PrivateKeyFiles.Loaded.Missing ignored -> {
                     if (!isDefault(file) && !given.equals(Optional.of(file.toString()))) {
                         notes.add(file + " does not exist");
@@ -71,13 +73,13 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
         settings.tokenLibrary()
                 .ifPresent(l ->
                         notes.add(
-                                "keys of "
+                                "keys from "
                                         + l
-                                        + " (PKCS11Provider) are used by way of the agent: ssh-add -s "
+                                        + " (PKCS11Provider) must be loaded into the agent: ssh-add -s "
                                         + ConnectFailureExplainer.quoted(l)));
         if (!settings.identitiesOnly() && agent.isPresent()) {
-            SshAgent asked = agent.get();
-            for (SshAgent.Identity identity : held) {
+            SshAgent liveAgent = agent.get();
+            for (SshAgent.Identity identity : agentKeys) {
                 PublicKeyBlob key = identity.key();
                 key.type()
                         .ifPresent(type ->
@@ -87,23 +89,23 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
                                                 "agent key " + identity.comment(),
                                                 LoginKey.algorithm(type),
                                                 key,
-                                                data -> asked.sign(key, data))));
+                                                data -> liveAgent.sign(key, data))));
             }
         }
         return new Keyring(List.copyOf(offered.values()), locked, notes);
     }
 
-    /** Whether a note says why a key file is no use. */
+    /** Whether a note reports this key file as unusable. */
     boolean objectsTo(Path file) {
-        return notes.stream().anyMatch(note -> note.startsWith(file + SAYS));
+        return notes.stream().anyMatch(note -> note.startsWith(file + SEPARATOR));
     }
 
-    /** Whether ssh tries the key where none is named; most people have one of them. */
+    /** Whether this is one of ssh's default key files, most of which usually do not exist. */
     private static boolean isDefault(Path file) {
         return file.toString().matches(".*/\\.ssh/id_(rsa|dsa|xmss|(ecdsa|ed25519)(_sk)?)");
     }
 
-    /** A key, after the certificate that was made for it. */
+    /** Adds a key, preceded by its certificates. */
     private static void add(
             Map<PublicKeyBlob, LoginKey> offered,
             Path file,

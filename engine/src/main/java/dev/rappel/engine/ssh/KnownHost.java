@@ -14,33 +14,33 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * One line of a {@code known_hosts} file.
+ * One entry of a {@code known_hosts} file.
  *
- * @param file where it stands
- * @param line from 1
+ * @param file the file that contains it
+ * @param line the line number, starting at 1
  * @param hosts the first field: patterns, or one hashed name
- * @param type the kind of key, such as {@code ssh-ed25519}
- * @param key the key as it goes over the wire
+ * @param type the key type, such as {@code ssh-ed25519}
+ * @param key the key in SSH wire format
  */
 record KnownHost(Path file, int line, Marker marker, String hosts, String type, PublicKeyBlob key) {
-    /** The marker of a line. */
+
     enum Marker {
         HOST_KEY,
         CERT_AUTHORITY,
         REVOKED
     }
 
-    /** Empty for a comment, an empty line, and for what OpenSSH passes over too. */
+    /** Returns empty for comments, blank lines and lines that OpenSSH also ignores. */
     static Optional<KnownHost> parse(Path file, int number, String text) {
         String line = text.strip();
         if (line.isEmpty() || line.startsWith("#")) {
             return Optional.empty();
         }
-        String[] words = line.split("[ \t]+", -1);
+        String[] fields = line.split("[ \t]+", -1);
         int at = 0;
         Marker marker = Marker.HOST_KEY;
-        if (words[0].startsWith("@")) {
-            switch (words[0]) {
+        if (fields[0].startsWith("@")) {
+            switch (fields[0]) {
                 case "@cert-authority" -> marker = Marker.CERT_AUTHORITY;
                 case "@revoked" -> marker = Marker.REVOKED;
                 default -> {
@@ -49,14 +49,14 @@ record KnownHost(Path file, int line, Marker marker, String hosts, String type, 
             }
             at = 1;
         }
-        if (words.length < at + 3) {
+        if (fields.length < at + 3) {
             return Optional.empty();
         }
         try {
-            PublicKeyBlob key = new PublicKeyBlob(Base64.getDecoder().decode(words[at + 2]));
-            return key.type().equals(Optional.of(words[at + 1]))
+            PublicKeyBlob key = new PublicKeyBlob(Base64.getDecoder().decode(fields[at + 2]));
+            return key.type().equals(Optional.of(fields[at + 1]))
                     ? Optional.of(
-                            new KnownHost(file, number, marker, words[at], words[at + 1], key))
+                            new KnownHost(file, number, marker, fields[at], fields[at + 1], key))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
@@ -64,7 +64,7 @@ record KnownHost(Path file, int line, Marker marker, String hosts, String type, 
     }
 
     /**
-     * Whether the line is about a host.
+     * Whether this entry matches a host.
      *
      * @param name in lower case; {@code [name]:port} for a port other than 22
      */
@@ -72,18 +72,18 @@ record KnownHost(Path file, int line, Marker marker, String hosts, String type, 
         if (hosts.startsWith("|1|")) {
             return isHashOf(name);
         }
-        boolean named = false;
+        boolean matched = false;
         for (String pattern : hosts.toLowerCase(Locale.ROOT).split(",", -1)) {
             if (pattern.startsWith("!")) {
-                // A negation counts wherever it stands, also before or after what it excludes.
+                // A negated pattern wins regardless of its position.
                 if (matches(pattern.substring(1), name)) {
                     return false;
                 }
             } else {
-                named |= matches(pattern, name);
+                matched |= matches(pattern, name);
             }
         }
-        return named;
+        return matched;
     }
 
     private static boolean matches(String pattern, String name) {
@@ -112,7 +112,7 @@ record KnownHost(Path file, int line, Marker marker, String hosts, String type, 
         }
     }
 
-    /** The name as {@code HashKnownHosts} writes it. */
+    /** Hashes a name as {@code HashKnownHosts} does. */
     static String hashed(byte[] salt, String name) {
         Base64.Encoder base64 = Base64.getEncoder();
         return "|1|" + base64.encodeToString(salt) + "|" + base64.encodeToString(hash(salt, name));
@@ -124,7 +124,7 @@ record KnownHost(Path file, int line, Marker marker, String hosts, String type, 
             mac.init(new SecretKeySpec(salt, "HmacSHA1"));
             return mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HmacSHA1", e);
+            throw new IllegalStateException("every JDK provides HmacSHA1", e);
         }
     }
 

@@ -12,22 +12,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The {@code known_hosts} files, read as OpenSSH reads them. Immutable, for all threads.
+ * The {@code known_hosts} files, interpreted as OpenSSH does. Immutable.
  *
- * <p>SSHJ has such a thing too; it passes over {@code @revoked}, takes a negation for "every other
- * host", and is not safe for several threads.
+ * <p>SSHJ's implementation is not used because it ignores {@code @revoked}, treats a negation as
+ * "every other host", and is not thread-safe.
  */
 final class KnownHosts {
-    /** The result for a key that a host shows. */
+    /** The result of checking a host key. */
     sealed interface Verdict {
         record Trusted(KnownHost by) implements Verdict {}
 
         record Revoked(KnownHost by) implements Verdict {}
 
         /**
-         * The host is known, with other keys.
+         * The host is known, but with different keys.
          *
-         * @param known those, at least one
+         * @param known the existing entries; never empty
          */
         record Changed(List<KnownHost> known) implements Verdict {}
 
@@ -40,7 +40,7 @@ final class KnownHosts {
         this.lines = List.copyOf(lines);
     }
 
-    /** Reads the files in this order; those that are not there or cannot be read say nothing. */
+    /** Reads the files in order, skipping missing and unreadable ones. */
     static KnownHosts read(List<Path> files) {
         List<KnownHost> lines = new ArrayList<>();
         for (Path file : files) {
@@ -50,7 +50,7 @@ final class KnownHosts {
             try {
                 lines.addAll(parse(file, Files.readString(file, StandardCharsets.ISO_8859_1)));
             } catch (IOException e) {
-                // As for ssh: then nothing is known from there, and the host is refused as unknown.
+                // Like ssh, skip the file; its hosts are then rejected as unknown.
             }
         }
         return new KnownHosts(lines);
@@ -60,7 +60,7 @@ final class KnownHosts {
         return new KnownHosts(parse(file, text));
     }
 
-    /** Adds more lines behind these. */
+    /** Returns these entries followed by the given ones. */
     KnownHosts and(KnownHosts more) {
         List<KnownHost> all = new ArrayList<>(lines);
         all.addAll(more.lines);
@@ -68,17 +68,17 @@ final class KnownHosts {
     }
 
     private static List<KnownHost> parse(Path file, String text) {
-        String noMark = text.startsWith("\u00ef\u00bb\u00bf") ? text.substring(3) : text;
+        String withoutBom = text.startsWith("\u00ef\u00bb\u00bf") ? text.substring(3) : text;
         List<KnownHost> lines = new ArrayList<>();
         int number = 0;
-        for (String line : noMark.split("\n", -1)) {
+        for (String line : withoutBom.split("\n", -1)) {
             number++;
             KnownHost.parse(file, number, line).ifPresent(lines::add);
         }
         return lines;
     }
 
-    /** Checks a key that a host shows. */
+    /** Checks the key that a host presented. */
     Verdict check(HostName host, PublicKeyBlob key) {
         for (KnownHost line : lines) {
             if (line.marker() == KnownHost.Marker.REVOKED
@@ -94,8 +94,9 @@ final class KnownHosts {
             }
         }
         if (known.isEmpty() && !host.withPort().equals(host.name())) {
-            // A line without a port vouches for its key on other ports, but does not speak against
-            // others there.
+            // An entry without a port can confirm a key on another port, but a mismatch there does
+            // not count as a
+            // changed key.
             for (KnownHost line : keys(host.name())) {
                 if (line.key().equals(key)) {
                     return new Verdict.Trusted(line);
@@ -105,7 +106,7 @@ final class KnownHosts {
         return known.isEmpty() ? new Verdict.Unknown() : new Verdict.Changed(known);
     }
 
-    /** The line by which the signer of host certificates is trusted for a host. */
+    /** Returns the {@code @cert-authority} entry that trusts this CA for the host. */
     Optional<KnownHost> authority(HostName host, PublicKeyBlob signer) {
         return lines.stream()
                 .filter(l -> l.marker() == KnownHost.Marker.CERT_AUTHORITY)
@@ -114,8 +115,8 @@ final class KnownHosts {
     }
 
     /**
-     * The signature algorithms by which a host should show a key that is known, best first: a host
-     * has several keys, and one that is not listed would look like an attack.
+     * Returns the host key algorithms to request, in order of preference. A host has several keys,
+     * and negotiating one that is not listed would look like an attack.
      */
     List<String> algorithms(HostName host) {
         Set<String> names = new LinkedHashSet<>();
@@ -146,10 +147,10 @@ final class KnownHosts {
     }
 
     /**
-     * By what a host stands in the files.
+     * The names under which a host appears in {@code known_hosts}.
      *
      * @param name in lower case
-     * @param withPort the name where the port is 22, else {@code [name]:port}
+     * @param withPort the name for port 22, otherwise {@code [name]:port}
      */
     record HostName(String name, String withPort) {
         static HostName of(String address, int port) {

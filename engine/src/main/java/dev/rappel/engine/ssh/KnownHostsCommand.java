@@ -11,58 +11,58 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A command of the user's that prints more lines for {@code known_hosts}, as machines of FreeIPA
- * have it ({@code KnownHostsCommand} in ssh_config(5)). No shell reads it.
+ * A user-configured command that prints additional {@code known_hosts} entries, as used by FreeIPA
+ * ({@code KnownHostsCommand} in ssh_config(5)). It runs without a shell.
  */
 record KnownHostsCommand(String text, SshConfigTokens tokens) {
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
-    private static final int MOST = 1 << 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
-    /** Stands for a file where lines are told apart by where they stand. */
+    /** The placeholder file name for entries that come from the command. */
     static final Path SOURCE = Path.of("KnownHostsCommand");
 
     /**
-     * Asks it.
+     * Runs the command.
      *
-     * @param shown the host's key; empty where only the kinds of keys are wanted that are known
+     * @param presented the host's key; empty when querying only the known key types
      */
-    KnownHosts ask(KnownHosts.HostName host, Optional<PublicKeyBlob> shown)
+    KnownHosts ask(KnownHosts.HostName host, Optional<PublicKeyBlob> presented)
             throws Failure, InterruptedException {
         Map<Character, String> more =
                 Map.of(
                         'H', host.withPort(),
-                        'I', shown.isPresent() ? "HOSTNAME" : "ORDER",
-                        'K', shown.map(PublicKeyBlob::base64).orElse("NONE"),
-                        'f', shown.map(PublicKeyBlob::fingerprint).orElse("NONE"),
-                        't', shown.flatMap(PublicKeyBlob::type).orElse("NONE"));
-        List<String> words =
+                        'I', presented.isPresent() ? "HOSTNAME" : "ORDER",
+                        'K', presented.map(PublicKeyBlob::base64).orElse("NONE"),
+                        'f', presented.map(PublicKeyBlob::fingerprint).orElse("NONE"),
+                        't', presented.flatMap(PublicKeyBlob::type).orElse("NONE"));
+        List<String> arguments =
                 SshConfigWords.of(text).stream().map(word -> tokens.fill(word, more)).toList();
         Process process = null;
         try {
             process =
-                    new ProcessBuilder(words)
+                    new ProcessBuilder(arguments)
                             .redirectInput(
                                     ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
             Process started = process;
-            Thread late =
+            Thread watchdog =
                     Thread.ofVirtual()
                             .start(() -> {
                                 try {
-                                    Thread.sleep(DEADLINE);
+                                    Thread.sleep(TIMEOUT);
                                     started.destroyForcibly();
                                 } catch (InterruptedException answered) {
-                                    // In time.
+                                    // The command finished in time.
                                 }
                             });
-            byte[] said = process.getInputStream().readNBytes(MOST);
+            byte[] output = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
             int status = process.waitFor(1, TimeUnit.SECONDS) ? process.exitValue() : -1;
-            late.interrupt();
+            watchdog.interrupt();
             if (status == 0) {
-                return KnownHosts.of(SOURCE, new String(said, StandardCharsets.ISO_8859_1));
+                return KnownHosts.of(SOURCE, new String(output, StandardCharsets.ISO_8859_1));
             }
-            throw failed("it ended with status " + status);
+            throw failed("it exited with status " + status);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw failed(String.valueOf(e.getMessage()));
         } finally {
@@ -75,7 +75,7 @@ record KnownHostsCommand(String text, SshConfigTokens tokens) {
     private Failure failed(String why) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
-                        "the KnownHostsCommand of the ssh configuration failed")
+                        "KnownHostsCommand in the ssh configuration failed")
                 .why(text + ": " + why);
     }
 }

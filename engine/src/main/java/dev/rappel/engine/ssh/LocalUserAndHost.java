@@ -9,9 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The local user and machine, as far as ssh's configuration asks for them.
+ * The local user and machine, for expanding tokens in the ssh configuration.
  *
- * @param home the home folder, from the password database as for ssh, not from {@code $HOME}
+ * @param home the home directory; like ssh, taken from the password database and not from {@code
+ *     $HOME}
  */
 record LocalUserAndHost(String user, Path home, Map<String, String> environment) {
     LocalUserAndHost {
@@ -29,7 +30,7 @@ record LocalUserAndHost(String user, Path home, Map<String, String> environment)
         return Optional.ofNullable(environment.get(name));
     }
 
-    /** The number of the user whose process this is. */
+    /** Returns the UID of this process. */
     String userId() {
         try {
             return Files.getAttribute(Path.of("/proc/self"), "unix:uid").toString();
@@ -38,7 +39,7 @@ record LocalUserAndHost(String user, Path home, Map<String, String> environment)
         }
     }
 
-    /** This machine's name. */
+    /** Returns the local host name. */
     String machine() {
         try {
             return InetAddress.getLocalHost().getHostName();
@@ -47,7 +48,7 @@ record LocalUserAndHost(String user, Path home, Map<String, String> environment)
         }
     }
 
-    /** A path in which a leading {@code ~} means the home folder. */
+    /** Expands a leading {@code ~} to the home directory. */
     String withHome(String path) {
         return path.equals("~") || path.startsWith("~/") ? home + path.substring(1) : path;
     }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The process on a host that holds its lock, as another one finds it there.
+ * The process that holds a host's lock, as seen by another run.
  *
- * @param pid its number on the host
- * @param user whose rights it has
- * @param token the run that it belongs to
- * @param run that run's own process; empty where the lock does not tell
- * @param word by which the lock itself is known
- * @param who who has it, for people
- * @param since when it was taken
+ * @param pid its PID on the host
+ * @param user the user it runs as
+ * @param token identifies its run
+ * @param run that run's local process; empty if the lock does not record it
+ * @param word the lock's nonce
+ * @param who a human-readable description of the holder
+ * @param since when the lock was acquired
  */
 record LockHolder(
         String pid,
@@ -27,14 +27,13 @@ record LockHolder(
         String word,
         String who,
         String since) {
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * $1 its number, $2 its word, $3 whether the connection through which it came ends as well.
-     * What else runs there over that connection then has nobody above it any more, and is found as
-     * left behind.
+     * Kills the holder. $1 its PID, $2 its nonce, $3 whether to kill its SSH session too. Other
+     * processes of that session are then orphaned and detected as leftovers.
      */
-    private static final String END =
+    private static final String KILL =
             """
             holds() { tr '\\0' '\\n' <"/proc/$pid/cmdline" | grep -qxF -e "$word"; }
             pid=$1 word=$2 all=$3 list=$1
@@ -58,7 +57,9 @@ record LockHolder(
             exit 0
             """;
 
-    /** Parses the lines that {@link HostLock} gets of it: number and user, then its arguments. */
+    /**
+     * Parses the lines that {@link HostLock} receives: PID and user, then the process's arguments.
+     */
     static Optional<LockHolder> of(List<String> lines) {
         int last = lines.size() - 1;
         if (last < 4) {
@@ -82,48 +83,48 @@ record LockHolder(
                         lines.get(last)));
     }
 
-    /** Whether the run was this machine's, and has ended. */
+    /** Whether the holding run was started on this machine and has exited. */
     boolean isGone() {
         return run.filter(RappelProcessId::hasEnded).isPresent();
     }
 
     /**
-     * Ends it.
+     * Kills the holder.
      *
-     * @param whole whether the connection through which it came ends as well
-     * @return whether the lock is free then
+     * @param killSession whether to kill its SSH session too
+     * @return whether the lock is now free
      */
-    boolean end(SshConnection connection, boolean whole) throws InterruptedException {
-        for (RunAs rights : SudoShell.over(connection, user)) {
-            if (end(connection, rights, whole)) {
+    boolean end(SshConnection connection, boolean killSession) throws InterruptedException {
+        for (RunAs runAs : SudoShell.over(connection, user)) {
+            if (end(connection, runAs, killSession)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean end(SshConnection connection, RunAs rights, boolean whole)
+    private boolean end(SshConnection connection, RunAs runAs, boolean killSession)
             throws InterruptedException {
         RemoteShell shell;
         try {
-            shell = RemoteShell.open(connection, rights);
+            shell = RemoteShell.open(connection, runAs);
         } catch (Failure refused) {
             return false;
         }
         try {
             return shell.endTree(
                     Script.of(
-                            END,
-                            DEADLINE,
+                            KILL,
+                            TIMEOUT,
                             new Value.Text(pid),
                             new Value.Text(word),
-                            new Value.Text(whole ? "yes" : "")));
+                            new Value.Text(killSession ? "yes" : "")));
         } finally {
             shell.close();
         }
     }
 
-    /** Says who has the host, and how it is freed. */
+    /** Builds the failure that names the holder and explains how to release the lock. */
     Failure refusal(SshConnection connection) {
         String name = connection.target().name();
         boolean gone = isGone();
@@ -137,8 +138,8 @@ record LockHolder(
                         "%s\n  %s %skill %s"
                                 .formatted(
                                         gone
-                                                ? "free the host:"
-                                                : "wait for it to end; if it is gone for good, free the host:",
+                                                ? "release the lock:"
+                                                : "wait for it to finish; if it has died, release the lock:",
                                         connection.byHand(),
                                         SudoShell.isOver(connection, user) ? "" : "sudo ",
                                         pid));

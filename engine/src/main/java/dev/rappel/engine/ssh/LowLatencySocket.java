@@ -16,15 +16,15 @@ import javax.net.SocketFactory;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * A connected socket that waits for nothing: no Nagle on this side, and after each read the kernel
- * is told anew to acknowledge at once, because OpenSSH before 9.6 waits for that on its side.
+ * A socket with Nagle's algorithm disabled and {@code TCP_QUICKACK} set again after each read,
+ * because OpenSSH before 9.6 otherwise waits for delayed ACKs.
  *
- * <p>It also keeps the first words of the other side, for when they are not SSH.
+ * <p>It also keeps the first bytes received, to report when the peer is not an SSH server.
  */
 final class LowLatencySocket extends Socket {
-    private static final int WORDS = 512;
+    private static final int GREETING_BYTES = 512;
 
-    private final byte[] first = new byte[WORDS];
+    private final byte[] first = new byte[GREETING_BYTES];
     private volatile int kept;
 
     private static LowLatencySocket to(
@@ -42,13 +42,14 @@ final class LowLatencySocket extends Socket {
     }
 
     /**
-     * Tries each address of a host in turn; one to which there is no way may say nothing at all.
+     * Tries each address in turn with a share of the timeout, because an unreachable one may never
+     * respond.
      */
     static LowLatencySocket toFirst(
-            List<InetAddress> addresses, int port, Duration most, SourceAddress source)
+            List<InetAddress> addresses, int port, Duration timeout, SourceAddress source)
             throws IOException {
-        long end = System.nanoTime() + most.toNanos();
-        IOException told = new NoRouteToHostException("the name has no address");
+        long end = System.nanoTime() + timeout.toNanos();
+        IOException error = new NoRouteToHostException("the name has no address");
         for (int i = 0; i < addresses.size(); i++) {
             long share = (end - System.nanoTime()) / (addresses.size() - i);
             try {
@@ -57,11 +58,11 @@ final class LowLatencySocket extends Socket {
                         (int) Math.max(1, share / 1_000_000),
                         source);
             } catch (SocketException | SocketTimeoutException e) {
-                // An answer over an existing route tells more than a missing route.
-                told = hasNoRoute(told) ? e : told;
+                // Any other error is more informative than "no route".
+                error = hasNoRoute(error) ? e : error;
             }
         }
-        throw told;
+        throw error;
     }
 
     private static boolean hasNoRoute(IOException e) {
@@ -70,7 +71,7 @@ final class LowLatencySocket extends Socket {
                 || String.valueOf(e.getMessage()).contains("unreachable");
     }
 
-    /** The first words of the other side, as far as they can be read; for messages only. */
+    /** Returns the printable part of the first bytes received, for error messages. */
     String firstWords() {
         return new String(first, 0, kept, StandardCharsets.ISO_8859_1)
                 .replaceAll("[^ -~\n]", "")
@@ -94,7 +95,7 @@ final class LowLatencySocket extends Socket {
                     setOption(ExtendedSocketOptions.TCP_QUICKACK, true);
                 }
                 int before = kept;
-                int keep = Math.min(read, WORDS - before);
+                int keep = Math.min(read, GREETING_BYTES - before);
                 if (keep > 0) {
                     System.arraycopy(bytes, from, first, before, keep);
                     kept = before + keep;
@@ -104,33 +105,33 @@ final class LowLatencySocket extends Socket {
         };
     }
 
-    /** Gives SSHJ a socket that is connected, instead of one of its own making. */
-    static SocketFactory factory(Socket made) {
+    /** Returns a factory that hands SSHJ an already connected socket. */
+    static SocketFactory factory(Socket socket) {
         return new SocketFactory() {
             @Override
             public Socket createSocket() {
-                return made;
+                return socket;
             }
 
             @Override
             public Socket createSocket(String host, int port) {
-                return made;
+                return socket;
             }
 
             @Override
             public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-                return made;
+                return socket;
             }
 
             @Override
             public Socket createSocket(InetAddress host, int port) {
-                return made;
+                return socket;
             }
 
             @Override
             public Socket createSocket(
                     InetAddress host, int port, InetAddress local, int localPort) {
-                return made;
+                return socket;
             }
         };
     }

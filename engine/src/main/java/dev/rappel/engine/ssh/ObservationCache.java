@@ -9,46 +9,44 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers of one host to questions that several tasks ask, valid until something that may have
- * changed it runs there. Safe for many threads.
+ * Caches the results of read-only scripts that several tasks run on one host, until something may
+ * have modified the host. Thread-safe.
  */
 final class ObservationCache {
     private record Question(RunAs rights, String words) {}
 
     private record Answer(ScriptResult reply, long nanos) {}
 
-    /** Asks the host. */
+    /** Runs the query on the host. */
     interface Asking {
         ScriptResult ask() throws Failure, InterruptedException;
     }
 
-    private final Map<Question, Answer> given = new HashMap<>();
-    private long changes;
+    private final Map<Question, Answer> results = new HashMap<>();
+    private long generation;
 
-    /**
-     * Something is about to change the host, or just did: what was seen before no longer counts.
-     */
+    /** Invalidates the cache. Called before and after anything that may modify the host. */
     synchronized void forget() {
-        changes++;
-        given.clear();
+        generation++;
+        results.clear();
     }
 
-    ScriptResult of(RunAs rights, Script.Impact.Shared shared, Asking asking)
+    ScriptResult of(RunAs rights, Script.Impact.Shared shared, Asking query)
             throws Failure, InterruptedException {
         Question question = new Question(rights, shared.question());
         long before;
         synchronized (this) {
-            @Nullable Answer known = given.get(question);
+            @Nullable Answer known = results.get(question);
             if (known != null && System.nanoTime() - known.nanos() < shared.age().toNanos()) {
                 return known.reply();
             }
-            before = changes;
+            before = generation;
         }
         long begun = System.nanoTime();
-        ScriptResult reply = asking.ask();
+        ScriptResult reply = query.ask();
         synchronized (this) {
-            if (before == changes && reply.ok()) {
-                given.put(question, new Answer(reply, begun));
+            if (before == generation && reply.ok()) {
+                results.put(question, new Answer(reply, begun));
             }
         }
         return reply;

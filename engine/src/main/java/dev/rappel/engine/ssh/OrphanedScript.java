@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shell of a run that is gone, still at a script whose answer nobody will read. It goes on after
- * its connection has ended, because a program notices that only when it reads or prints.
+ * A shell of a dead run that is still executing a script. It outlives its connection because a
+ * process only notices the disconnect when it reads or writes.
  *
- * @param user whose rights it has
- * @param processes the numbers of the shell, of its script, and of all that this started
- * @param names what runs there, without arguments: these may hold secrets
+ * @param user the user it runs as
+ * @param processes the PIDs of the shell, the script and all their descendants
+ * @param names the process names, without arguments because those may contain secrets
  */
 record OrphanedScript(ShellProcessId shell, String user, List<String> processes, String names) {
     private static final String LEFT = "left ";
 
     /**
-     * Prints a line for each, for {@link #of}, each after {@code $1}. Above a shell whose
-     * connection lives there is an sshd, as there is above the one that asks. One without a script
-     * is just ending.
+     * Prints one line per orphan, prefixed with {@code $1}, for {@link #of}. A shell with a live
+     * connection has an sshd ancestor, as this script does. A shell without a script is already
+     * exiting.
      */
     static final String FIND =
             ProcessTree.FAMILY
@@ -69,44 +69,44 @@ record OrphanedScript(ShellProcessId shell, String user, List<String> processes,
         processes = List.copyOf(processes);
     }
 
-    /** Parses a line that {@link #FIND} printed; empty where it is none. */
+    /** Parses a line printed by {@link #FIND}; returns empty for any other line. */
     static Optional<OrphanedScript> of(String line) {
-        String[] words = line.split(" ", 7);
-        return line.startsWith(LEFT) && words.length == 7
+        String[] fields = line.split(" ", 7);
+        return line.startsWith(LEFT) && fields.length == 7
                 ? Optional.of(
                         new OrphanedScript(
-                                new ShellProcessId(words[1], words[2], words[3]),
-                                words[4],
-                                List.of(words[5].split(",", -1)),
-                                words[6]))
+                                new ShellProcessId(fields[1], fields[2], fields[3]),
+                                fields[4],
+                                List.of(fields[5].split(",", -1)),
+                                fields[6]))
                 : Optional.empty();
     }
 
-    /** Describes the running script for people. */
+    /** Returns a human-readable description of the running script. */
     String told() {
         return "%s (process %s)".formatted(names, processes.get(Math.min(1, processes.size() - 1)));
     }
 
     /**
-     * Ends it with all that it started.
+     * Kills the shell and its descendants.
      *
-     * @throws Failure of kind LOCKED when whoever is logged in cannot do that
+     * @throws Failure of kind LOCKED if the login user cannot kill them
      */
     void end(SshConnection connection) throws Failure, InterruptedException {
-        for (RunAs rights : SudoShell.over(connection, user)) {
-            if (ProcessTree.kill(connection, rights, shell)) {
+        for (RunAs runAs : SudoShell.over(connection, user)) {
+            if (ProcessTree.kill(connection, runAs, shell)) {
                 return;
             }
         }
         throw Failure.of(
                         Failure.Kind.LOCKED,
-                        "a command left behind by an earlier run still runs on %s"
+                        "a command left behind by an earlier run is still running on %s"
                                 .formatted(connection.target().name()))
                 .why(
-                        "%s runs as %s, and %s may not stop it"
+                        "%s runs as %s, and %s is not permitted to kill it"
                                 .formatted(told(), user, connection.user()))
                 .help(
-                        "wait for it to end, or stop it there as root or %s: kill -KILL %s"
+                        "wait for it to finish, or kill it on the host as root or %s: kill -KILL %s"
                                 .formatted(user, String.join(" ", processes)));
     }
 }

@@ -2,7 +2,7 @@ package dev.rappel.engine.ssh;
 
 import java.util.Arrays;
 
-/** The bytes that came over one stream and are not yet taken. The caller holds the lock. */
+/** Bytes received from a stream and not yet consumed. The caller must hold the lock. */
 final class PendingBytes {
     private static final byte[] NOTHING = new byte[0];
 
@@ -23,7 +23,7 @@ final class PendingBytes {
         return size;
     }
 
-    /** Nothing more will come. */
+    /** Marks the end of the stream. */
     void end() {
         ended = true;
     }
@@ -33,8 +33,8 @@ final class PendingBytes {
     }
 
     /**
-     * The place of the next mark; -1 when it has not come yet. Does not look twice at the same
-     * bytes.
+     * Returns the index of the marker, or -1 if it has not arrived. Resumes where the last search
+     * stopped.
      */
     int find(byte[] mark) {
         for (int at = searched; at <= size - mark.length; at++) {
@@ -47,7 +47,9 @@ final class PendingBytes {
         return -1;
     }
 
-    /** The end of the line that begins at {@code from}; -1 when it has not come yet. */
+    /**
+     * Returns the index of the first newline at or after {@code from}, or -1 if none has arrived.
+     */
     int lineEnd(int from) {
         for (int at = from; at < size; at++) {
             if (bytes[at] == '\n') {
@@ -65,7 +67,7 @@ final class PendingBytes {
         return copy(0, size);
     }
 
-    /** Forgets all up to here. A large buffer is given back once it is empty. */
+    /** Discards the bytes before the given index. A large buffer is released once it is empty. */
     void drop(int until) {
         int left = size - until;
         if (left == 0 && bytes.length > 64 * 1024) {

@@ -5,24 +5,27 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Work that waits for a socket, on a thread of the operating system's. Where a virtual thread waits
- * for one, Java keeps a thread in the kernel from then on, and a process that has such a thread
- * takes a third of a second longer to end: more than all else that a short command does at its end.
+ * Runs blocking socket I/O on a platform thread. Once a virtual thread blocks on a socket, the JVM
+ * keeps a poller thread in the kernel, which delays exit by a third of a second: more than the rest
+ * of a short command's shutdown.
  */
 final class PlatformThread {
     private PlatformThread() {}
 
-    /** The work; ends soon after its thread is interrupted. */
+    /** A task that stops promptly when interrupted. */
     interface Work {
         void run() throws Failure, InterruptedException;
     }
 
-    /** Starts something and does not wait for it. */
+    /** Starts a daemon thread without waiting for it. */
     static Thread start(String name, Runnable work) {
         return Thread.ofPlatform().daemon().name(name).start(work);
     }
 
-    /** Waits until it is done; an interruption is passed on to it, and not waited for. */
+    /**
+     * Runs the task and waits for it. An interrupt is forwarded to the task without waiting for it
+     * to stop.
+     */
     static void run(String name, Work work) throws Failure, InterruptedException {
         FutureTask<Boolean> task =
                 new FutureTask<>(() -> {

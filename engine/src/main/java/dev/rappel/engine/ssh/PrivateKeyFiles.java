@@ -30,14 +30,14 @@ import net.schmizz.sshj.userauth.password.PasswordFinder;
 import net.schmizz.sshj.userauth.password.Resource;
 
 /**
- * Private keys from files, each read once for a run: a passphrase costs a person's time once and a
- * tenth of a second of computing. Safe for many threads.
+ * Loads private key files, each once per run, because a passphrase costs a prompt and 0.1 s of key
+ * derivation. Thread-safe.
  */
 final class PrivateKeyFiles {
-    private static final int TRIES = 3;
-    private static final int LONGEST_WORD = 24;
+    private static final int MAX_ATTEMPTS = 3;
+    private static final int MAX_WORD_LENGTH = 24;
     private static final String INCOMPLETE =
-            "it is no whole private key, from BEGIN to END and with its line breaks";
+            "it is not a complete private key; check the BEGIN and END lines and the line breaks";
     private static final String BEGIN = "-----BEGIN OPENSSH PRIVATE KEY-----";
     private static final String END = "-----END OPENSSH PRIVATE KEY-----";
 
@@ -46,13 +46,13 @@ final class PrivateKeyFiles {
         /** A key to log in with. */
         record Usable(PrivateKey secret, PublicKeyBlob shown) implements Loaded {}
 
-        /** No such file. */
+        /** The file does not exist. */
         record Missing() implements Loaded {}
 
-        /** Encrypted, and no passphrase was asked for yet. */
+        /** The key is encrypted and has not been unlocked. */
         record Locked() implements Loaded {}
 
-        /** Unusable. */
+        /** The file is not a usable key. */
         record Bad(String why) implements Loaded {}
     }
 
@@ -60,7 +60,7 @@ final class PrivateKeyFiles {
     private final KeyPassphraseSource passphrases;
     private final Map<Path, Loaded> loaded = new HashMap<>();
 
-    /** Keys whose passphrase was not given; it is not asked for again. */
+    /** Keys for which no passphrase was entered; the user is not prompted again. */
     private final Set<Path> unanswered = new HashSet<>();
 
     PrivateKeyFiles(Config config, KeyPassphraseSource passphrases) {
@@ -68,31 +68,31 @@ final class PrivateKeyFiles {
         this.passphrases = passphrases;
     }
 
-    /** Reads a key that needs no passphrase, or whose passphrase was asked for already. */
+    /** Loads a key without prompting for a passphrase. */
     synchronized Loaded load(Path file) {
         return loaded.computeIfAbsent(file, f -> read(f, Optional.empty()));
     }
 
-    /** Reads a key, and asks for its passphrase where it needs one; one question at a time. */
+    /** Loads a key, prompting for its passphrase if necessary. Prompts are serialized. */
     synchronized Loaded unlock(Path file) throws InterruptedException {
-        Loaded now = load(file);
+        Loaded result = load(file);
         if (unanswered.contains(file)) {
-            return now;
+            return result;
         }
-        for (int i = 0; i < TRIES && now instanceof Loaded.Locked; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS && result instanceof Loaded.Locked; i++) {
             Optional<char[]> passphrase = passphrases.ask(file, i > 0);
             if (passphrase.isEmpty()) {
                 unanswered.add(file);
-                return now;
+                return result;
             }
-            now = read(file, passphrase);
+            result = read(file, passphrase);
             Arrays.fill(passphrase.get(), '\0');
         }
-        if (now instanceof Loaded.Locked) {
-            now = new Loaded.Bad("the passphrase is wrong");
+        if (result instanceof Loaded.Locked) {
+            result = new Loaded.Bad("the passphrase is wrong");
         }
-        loaded.put(file, now);
-        return now;
+        loaded.put(file, result);
+        return result;
     }
 
     private Loaded read(Path file, Optional<char[]> passphrase) {
@@ -100,7 +100,8 @@ final class PrivateKeyFiles {
             return new Loaded.Missing();
         }
         if (isOfSecurityKey(file)) {
-            return new Loaded.Bad("it belongs to a security key, which only the agent can ask");
+            return new Loaded.Bad(
+                    "it is a FIDO security key, which can only be used through the agent");
         }
         boolean[] asked = {false};
         PasswordFinder finder =
@@ -122,21 +123,22 @@ final class PrivateKeyFiles {
                     Factory.Named.Util.create(
                             config.getFileKeyProviderFactories(), format.toString());
             if (provider == null) {
-                return new Loaded.Bad("it is not a private key in a format that is known");
+                return new Loaded.Bad("it is not a private key in a supported format");
             }
             provider.init(file.toFile(), finder);
             PrivateKey secret = wellFormed(provider.getPrivate());
-            PublicKey open = provider.getPublic();
-            return new Loaded.Usable(secret, PublicKeyBlob.of(open));
+            PublicKey publicKey = provider.getPublic();
+            return new Loaded.Usable(secret, PublicKeyBlob.of(publicKey));
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            // Libraries tell a wrong passphrase in many ways; that one was asked for is certain.
+            // Libraries report a wrong passphrase in many ways, so check whether one was requested
+            // instead.
             return asked[0] ? new Loaded.Locked() : new Loaded.Bad(reason(e));
         }
     }
 
     /**
-     * SSHJ calls an Ed25519 key one of the second version of PKCS #8 and leaves out what that one
-     * has more; BoringSSL refuses it.
+     * Re-encodes an Ed25519 key. SSHJ labels it PKCS #8 version 2 but omits that version's extra
+     * fields, which BoringSSL rejects.
      */
     private static PrivateKey wellFormed(PrivateKey key) throws GeneralSecurityException {
         if (key instanceof EdECPrivateKey ed && ed.getBytes().isPresent()) {
@@ -147,34 +149,37 @@ final class PrivateKeyFiles {
     }
 
     /**
-     * A library quotes the line that it does not know, which is the whole key where a variable of a
-     * CI has made one line of it.
+     * Returns an error message that cannot leak the key. Libraries quote the line they fail to
+     * parse, which is the whole key if a CI variable has collapsed it to one line.
      */
     private static String reason(Exception e) {
         String message = String.valueOf(e.getMessage());
         boolean quotes =
                 message.contains("[")
                         || Arrays.stream(message.split(" ", -1))
-                                .anyMatch(word -> word.length() > LONGEST_WORD);
+                                .anyMatch(word -> word.length() > MAX_WORD_LENGTH);
         return quotes ? INCOMPLETE : message;
     }
 
     /**
-     * The public half of a key, beside it, alone in its place, or in it: OpenSSH's own format has
-     * it in the clear where the rest is encrypted.
+     * Finds the public key: in {@code FILE.pub}, as the file's own content, or inside the private
+     * key, where OpenSSH's format stores it unencrypted.
      */
     static Optional<PublicKeyBlob> open(Path file) {
         return beside(file, ".pub")
-                .or(() -> text(file).flatMap(t -> PublicKeyBlob.ofLine(t).or(() -> inside(t))));
+                .or(() ->
+                        text(file)
+                                .flatMap(t ->
+                                        PublicKeyBlob.ofLine(t).or(() -> embeddedPublicKey(t))));
     }
 
-    /** Whether a device must sign (FIDO, {@code ssh-keygen -t ed25519-sk}). */
+    /** Whether the key needs a FIDO device to sign ({@code ssh-keygen -t ed25519-sk}). */
     static boolean isOfSecurityKey(Path file) {
         return open(file).flatMap(PublicKeyBlob::type).filter(t -> t.startsWith("sk-")).isPresent();
     }
 
-    /** The public key inside a private key's file (OpenSSH's {@code PROTOCOL.key}). */
-    private static Optional<PublicKeyBlob> inside(String text) {
+    /** Extracts the public key from a private key file (OpenSSH's {@code PROTOCOL.key}). */
+    private static Optional<PublicKeyBlob> embeddedPublicKey(String text) {
         int begin = text.indexOf(BEGIN);
         int end = text.indexOf(END);
         if (begin < 0 || end < begin) {
@@ -189,7 +194,7 @@ final class PrivateKeyFiles {
             for (String _ : List.of("cipher", "kdf", "options of the kdf")) {
                 byte[] _ = all.readBytes();
             }
-            long _ = all.readUInt32(); // how many keys: always one
+            long _ = all.readUInt32(); // number of keys, always 1
             return Optional.of(new PublicKeyBlob(all.readBytes()))
                     .filter(b -> b.type().isPresent());
         } catch (IOException | RuntimeException e) {
@@ -197,12 +202,12 @@ final class PrivateKeyFiles {
         }
     }
 
-    /** The public half that stands beside a key: {@code FILE.pub}, {@code FILE-cert.pub}. */
-    static Optional<PublicKeyBlob> beside(Path file, String ending) {
-        return line(Path.of(file + ending));
+    /** Reads the companion file of a key: {@code FILE.pub} or {@code FILE-cert.pub}. */
+    static Optional<PublicKeyBlob> beside(Path file, String suffix) {
+        return line(Path.of(file + suffix));
     }
 
-    /** The key or certificate that a file of one line holds. */
+    /** Reads a key or certificate from a one-line file. */
     static Optional<PublicKeyBlob> line(Path file) {
         return text(file).flatMap(PublicKeyBlob::ofLine);
     }
@@ -217,7 +222,7 @@ final class PrivateKeyFiles {
         }
     }
 
-    /** Signs as the kind of key asks for. */
+    /** Returns a signer that uses the algorithm for the key's type. */
     LoginKey.Signer signer(Loaded.Usable key) {
         String type = KeyType.fromKey(key.secret()).toString();
         String algorithm = LoginKey.algorithm(type);
@@ -226,7 +231,7 @@ final class PrivateKeyFiles {
                     config.getKeyAlgorithms().stream()
                             .filter(a -> a.getName().equals(algorithm))
                             .findFirst()
-                            .orElseThrow(() -> new IOException("no signatures with " + type))
+                            .orElseThrow(() -> new IOException("cannot sign with key type " + type))
                             .create()
                             .newSignature();
             signature.initSign(key.secret());

@@ -7,15 +7,15 @@ import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Ends a shell on a host with all that it started, asked for first and forced after. */
+/** Kills a shell on a host and its descendants, with SIGTERM and then SIGKILL. */
 final class ProcessTree {
-    private static final Duration DEADLINE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * Functions for a host's script that has a shell's number in {@code $top}. Who belongs to it:
-     * the shell's descendants, and what the script that it is at has left behind in its session.
-     * What earlier scripts left there was left on purpose. A session that the asking script itself
-     * is in is not the shell's own.
+     * Shell functions that find the processes of the shell whose PID is in {@code $top}: its
+     * descendants, plus processes that its current script left in its session. Processes left by
+     * earlier scripts are intentional and excluded. The session is ignored if the calling script
+     * shares it.
      */
     static final String FAMILY =
             """
@@ -122,31 +122,31 @@ final class ProcessTree {
     private ProcessTree() {}
 
     /**
-     * Does what can be done; a host that no longer answers keeps its processes. A process that has
-     * only got the same number is left alone.
+     * Kills the processes, best effort: an unresponsive host keeps them. A process that merely
+     * reuses the PID is left alone.
      *
-     * @return whether they are gone
+     * @return whether the processes are gone
      */
-    static boolean kill(SshConnection connection, RunAs rights, ShellProcessId process)
+    static boolean kill(SshConnection connection, RunAs runAs, ShellProcessId process)
             throws InterruptedException {
         AtomicBoolean gone = new AtomicBoolean();
         Thread killing =
-                Thread.ofVirtual().start(() -> gone.set(killNow(connection, rights, process)));
-        // Opening a channel to a host that hangs takes longer than anybody wants to wait here.
-        if (!killing.join(DEADLINE)) {
+                Thread.ofVirtual().start(() -> gone.set(killNow(connection, runAs, process)));
+        // Opening a channel to a hung host can block for much longer than this timeout.
+        if (!killing.join(TIMEOUT)) {
             killing.interrupt();
         }
         return gone.get();
     }
 
-    private static boolean killNow(SshConnection connection, RunAs rights, ShellProcessId process) {
+    private static boolean killNow(SshConnection connection, RunAs runAs, ShellProcessId process) {
         try {
-            RemoteShell shell = RemoteShell.open(connection, rights);
+            RemoteShell shell = RemoteShell.open(connection, runAs);
             try {
                 return shell.endTree(
                         Script.of(
                                 KILL,
-                                DEADLINE,
+                                TIMEOUT,
                                 new Value.Text(process.pid()),
                                 new Value.Text(process.start()),
                                 new Value.Text(process.boot())));

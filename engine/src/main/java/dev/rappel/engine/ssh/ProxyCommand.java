@@ -8,42 +8,39 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * A command of the user's that leads to a host ({@code ProxyCommand} in ssh_config(5)), as the
- * socket that SSHJ wants.
- */
+/** Adapts a {@code ProxyCommand} (see ssh_config(5)) to the socket that SSHJ expects. */
 final class ProxyCommand extends Socket {
-    private static final int MOST = 16 * 1024;
-    private static final Duration LAST_WORDS = Duration.ofMillis(500);
+    private static final int MAX_STDERR_LENGTH = 16 * 1024;
+    private static final Duration STDERR_TIMEOUT = Duration.ofMillis(500);
 
     private final String command;
     private final Process process;
-    private volatile String complaints = "";
-    private final Thread listening;
+    private volatile String stderr = "";
+    private final Thread stderrReader;
 
     private ProxyCommand(String command, Process process) {
         this.command = command;
         this.process = process;
-        this.listening = Thread.ofVirtual().start(this::listen);
+        this.stderrReader = Thread.ofVirtual().start(this::readStderr);
     }
 
-    /** Starts it, with the user's own shell as ssh does. */
-    static ProxyCommand start(String command, LocalUserAndHost here) throws IOException {
-        String shell = here.variable("SHELL").filter(s -> !s.isEmpty()).orElse("/bin/sh");
+    /** Starts the command in the user's shell, as ssh does. */
+    static ProxyCommand start(String command, LocalUserAndHost local) throws IOException {
+        String shell = local.variable("SHELL").filter(s -> !s.isEmpty()).orElse("/bin/sh");
         return new ProxyCommand(
                 command, new ProcessBuilder(shell, "-c", "exec " + command).start());
     }
 
-    private void listen() {
+    private void readStderr() {
         byte[] chunk = new byte[1024];
         try (InputStream from = process.getErrorStream()) {
             int count;
             while ((count = from.read(chunk)) >= 0) {
-                String all = complaints + new String(chunk, 0, count, StandardCharsets.UTF_8);
-                complaints = all.substring(Math.max(0, all.length() - MOST));
+                String all = stderr + new String(chunk, 0, count, StandardCharsets.UTF_8);
+                stderr = all.substring(Math.max(0, all.length() - MAX_STDERR_LENGTH));
             }
         } catch (IOException e) {
-            // It was ended.
+            // The process was killed.
         }
     }
 
@@ -51,15 +48,15 @@ final class ProxyCommand extends Socket {
         return command;
     }
 
-    /** The last that it complained of. */
+    /** Returns the last lines of the command's stderr. */
     List<String> complaints() {
         try {
-            // Its last words come with its end.
-            boolean _ = listening.join(LAST_WORDS);
+            // The final output may only arrive as the process exits.
+            boolean _ = stderrReader.join(STDERR_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return ShellQuoting.lastLines(complaints, 5);
+        return ShellQuoting.lastLines(stderr, 5);
     }
 
     @Override
@@ -82,13 +79,13 @@ final class ProxyCommand extends Socket {
         return !process.isAlive();
     }
 
-    /** A pipe has none; whoever waits has a limit of its own. */
+    /** Does nothing: pipes have no timeout, and callers enforce their own. */
     @Override
     public void setSoTimeout(int timeout) {}
 
     @Override
     public void close() {
-        // Its outputs end with it, and so does whoever reads them.
+        // This closes its streams, which unblocks their readers.
         process.destroy();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
 
-/** A public key or a certificate, as it goes over the wire and stands in files. */
+/** A public key or certificate in SSH wire format. */
 final class PublicKeyBlob {
     private final byte[] bytes;
 
@@ -22,15 +22,17 @@ final class PublicKeyBlob {
         return new PublicKeyBlob(new Buffer.PlainBuffer().putPublicKey(key).getCompactData());
     }
 
-    /** The second word of a line such as a {@code .pub} file has. */
+    /** Parses a {@code type base64} line, as found in a {@code .pub} file. */
     static Optional<PublicKeyBlob> ofLine(String line) {
-        String[] words = line.strip().split("[ \t]+", -1);
-        if (words.length < 2) {
+        String[] fields = line.strip().split("[ \t]+", -1);
+        if (fields.length < 2) {
             return Optional.empty();
         }
         try {
-            PublicKeyBlob blob = new PublicKeyBlob(Base64.getDecoder().decode(words[1]));
-            return blob.type().equals(Optional.of(words[0])) ? Optional.of(blob) : Optional.empty();
+            PublicKeyBlob blob = new PublicKeyBlob(Base64.getDecoder().decode(fields[1]));
+            return blob.type().equals(Optional.of(fields[0]))
+                    ? Optional.of(blob)
+                    : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -40,7 +42,7 @@ final class PublicKeyBlob {
         return bytes.clone();
     }
 
-    /** The kind of key by the blob's own words; empty when it is not one. */
+    /** Returns the key type encoded in the blob, or empty if the blob is malformed. */
     Optional<String> type() {
         if (bytes.length < 8) {
             return Optional.empty();
@@ -57,11 +59,10 @@ final class PublicKeyBlob {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
             return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JDK provides SHA-256", e);
         }
     }
 
-    /** The key as files have it. */
     String base64() {
         return Base64.getEncoder().encodeToString(bytes);
     }

@@ -4,13 +4,13 @@ import java.security.SecureRandom;
 import net.schmizz.sshj.transport.random.Random;
 
 /**
- * The random bytes that fill up each packet, asked for some kilobytes at a time: where a file is
- * sent, to ask for a dozen with each packet takes a tenth of all time. Safe for many threads.
+ * Supplies random packet padding from a buffer of several kilobytes. Requesting a dozen bytes per
+ * packet took a tenth of the time of an upload. Thread-safe.
  */
 final class RandomPadding implements Random {
     private final SecureRandom source = new SecureRandom();
-    private final byte[] drawn = new byte[8 * 1024];
-    private int used = drawn.length;
+    private final byte[] buffer = new byte[8 * 1024];
+    private int used = buffer.length;
 
     @Override
     public void fill(byte[] bytes) {
@@ -20,14 +20,14 @@ final class RandomPadding implements Random {
     @Override
     public synchronized void fill(byte[] bytes, int start, int length) {
         for (int done = 0; done < length; ) {
-            if (used == drawn.length) {
-                source.nextBytes(drawn);
+            if (used == buffer.length) {
+                source.nextBytes(buffer);
                 used = 0;
             }
-            int some = Math.min(length - done, drawn.length - used);
-            System.arraycopy(drawn, used, bytes, start + done, some);
-            used += some;
-            done += some;
+            int count = Math.min(length - done, buffer.length - used);
+            System.arraycopy(buffer, used, bytes, start + done, count);
+            used += count;
+            done += count;
         }
     }
 }

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The process of a run on its own machine, told from all others that ever got its number.
+ * Identifies a run's local process, even after its PID is reused.
  *
- * @param machine the boot of the machine, and the namespace of process ids there: a name or {@code
- *     /etc/machine-id} may be another machine's too, and containers share a boot
- * @param pid its number
- * @param start when it was started, in the machine's own count since it booted
+ * @param machine the boot ID and PID namespace; host names and {@code /etc/machine-id} can be
+ *     duplicated, and containers share a boot ID
+ * @param pid the PID
+ * @param start the start time, in clock ticks since boot
  */
 record RappelProcessId(String machine, String pid, String start) {
     private static final String UNKNOWN = "-";
     private static final Path PROC = Path.of("/proc");
 
-    /** This process; it has no machine where there is no {@code /proc}. */
+    /** Returns the ID of this process; the machine is unknown without {@code /proc}. */
     static RappelProcessId current() {
         String pid = Long.toString(ProcessHandle.current().pid());
         try {
@@ -33,22 +33,24 @@ record RappelProcessId(String machine, String pid, String start) {
         }
     }
 
-    /** Parses what {@link #toString} wrote; empty where it is something else. */
+    /** Parses the output of {@link #toString}; returns empty if it is malformed. */
     static Optional<RappelProcessId> of(String text) {
-        String[] words = text.split(":", -1);
-        return words.length == 3
-                ? Optional.of(new RappelProcessId(words[0], words[1], words[2]))
+        String[] parts = text.split(":", -1);
+        return parts.length == 3
+                ? Optional.of(new RappelProcessId(parts[0], parts[1], parts[2]))
                 : Optional.empty();
     }
 
-    /** Whether it ran on this machine, and does no more; false wherever that cannot be seen. */
+    /**
+     * Whether the process ran on this machine and has exited. False if that cannot be determined.
+     */
     boolean hasEnded() {
         if (machine.equals(UNKNOWN) || !machine.equals(current().machine)) {
             return false;
         }
         try {
-            // Mounted with hidepid, /proc does not show the processes of others; this one is
-            // root's.
+            // With hidepid, /proc hides other users' processes; detect that by reading root's PID
+            // 1.
             List<String> _ = stat("1");
             List<String> now = stat(pid);
             return !now.get(START).equals(start) || now.getFirst().matches("[ZX]");
@@ -59,10 +61,10 @@ record RappelProcessId(String machine, String pid, String start) {
         }
     }
 
-    /** The index of the start time in {@link #stat}: the 22nd field in all (proc_pid_stat(5)). */
+    /** The index of the start time in {@link #stat}; field 22 in proc_pid_stat(5). */
     private static final int START = 19;
 
-    /** The fields after a process's name, its state first. */
+    /** Returns the fields after the process name, starting with the state. */
     private static List<String> stat(String pid) throws IOException {
         String line = Files.readString(file(pid), StandardCharsets.ISO_8859_1);
         return List.of(line.substring(line.lastIndexOf(')') + 2).strip().split(" ", -1));

@@ -13,42 +13,41 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import net.schmizz.sshj.connection.channel.direct.Signal;
 
 /**
- * One command on one channel. Both its outputs are read all the time, each by a thread of its own:
- * they share one window, and a stream that nobody reads would stop the other.
+ * A command running on an SSH channel. Separate threads drain stdout and stderr continuously: the
+ * two share one window, so an unread stream would block the other.
  */
 final class RemoteCommand {
     /** The number of bytes sent at once; also bounds how long a closed channel can block. */
     private static final int CHUNK = 128 * 1024;
 
     /**
-     * Bytes that may wait on a host that is near. For more, sshd makes room bit by bit and copies
-     * all of it each time, up to its window of 2 MiB; that took a third of the time of a large
-     * file.
+     * The maximum bytes buffered on a low-latency host. Beyond this, sshd repeatedly grows and
+     * copies its buffer, up to its 2 MiB window, which took a third of the time of a large upload.
      */
-    private static final long WAITING = 1024 * 1024;
+    private static final long MAX_BUFFERED_BYTES = 1024 * 1024;
 
-    private static final Duration OPENING = Duration.ofSeconds(20);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(20);
 
-    /** The time for which the host may still count a channel that is being closed. */
-    private static final Duration CLOSING = Duration.ofMillis(300);
+    /** How long a closing channel may still count toward the host's session limit. */
+    private static final Duration CLOSE_GRACE = Duration.ofMillis(300);
 
     private final Session.Command command;
     private final OutputStream input;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition news = lock.newCondition();
+    private final Condition dataArrived = lock.newCondition();
     private final PendingBytes out = new PendingBytes();
     private final PendingBytes err = new PendingBytes();
     private volatile boolean broken;
 
-    /** Bytes of the other side's room that stay free. */
-    private volatile long free;
+    /** The part of the remote window that is left unused, in bytes. */
+    private volatile long reservedWindow;
 
     private RemoteCommand(Session.Command command) {
         this.command = command;
         this.input = command.getOutputStream();
     }
 
-    /** Starts a command, and reads what it prints. */
+    /** Starts a command and buffers its output. */
     static RemoteCommand start(SshConnection connection, String commandLine)
             throws IOException, InterruptedException {
         RemoteCommand exec = new RemoteCommand(channel(connection, commandLine));
@@ -58,19 +57,19 @@ final class RemoteCommand {
     }
 
     /**
-     * Starts a command whose outputs are the caller's to read. A host has room for ten channels or
-     * so; one that is just being closed still counts, so a refused one is tried again for some
-     * seconds, and soon on another connection.
+     * Starts a command whose output the caller must read. Hosts allow about ten channels, including
+     * those still closing, so a refused channel is retried for several seconds, on an additional
+     * connection if necessary.
      */
     static Session.Command channel(SshConnection connection, String commandLine)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
-        long end = start + OPENING.toNanos();
+        long end = start + OPEN_TIMEOUT.toNanos();
         long pause = 5;
         while (true) {
             try {
                 return connection
-                        .session(System.nanoTime() - start > CLOSING.toNanos())
+                        .session(System.nanoTime() - start > CLOSE_GRACE.toNanos())
                         .exec(commandLine);
             } catch (OpenFailException e) {
                 if (System.nanoTime() - end > 0) {
@@ -81,13 +80,13 @@ final class RemoteCommand {
             } catch (IOException e) {
                 throw unlessInterrupted(e);
             } catch (IllegalStateException e) {
-                // The library throws this when the connection has just been lost.
-                throw new IOException("the connection is gone", e);
+                // SSHJ throws this when the connection has just been lost.
+                throw new IOException("the connection was lost", e);
             }
         }
     }
 
-    /** The library turns an interruption into a failure of the connection; this turns it back. */
+    /** Rethrows an interrupt that SSHJ has wrapped in an IOException. */
     private static IOException unlessInterrupted(IOException failure) throws InterruptedException {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof InterruptedException) {
@@ -106,16 +105,16 @@ final class RemoteCommand {
                     try {
                         int count;
                         while ((count = stream.read(chunk)) >= 0) {
-                            tell(into, chunk, count);
+                            append(into, chunk, count);
                         }
                     } catch (IOException e) {
                         broken = true;
                     }
-                    tell(into, chunk, -1);
+                    append(into, chunk, -1);
                 });
     }
 
-    private void tell(PendingBytes into, byte[] chunk, int count) {
+    private void append(PendingBytes into, byte[] chunk, int count) {
         lock.lock();
         try {
             if (count < 0) {
@@ -123,30 +122,30 @@ final class RemoteCommand {
             } else {
                 into.add(chunk, count);
             }
-            news.signalAll();
+            dataArrived.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    /** A question about the two outputs, asked again whenever something came. */
+    /** A condition on stdout and stderr, evaluated whenever new data arrives. */
     interface Look<T> {
-        /** Null for "not yet". */
+        /** Returns the result, or null to keep waiting. */
         @org.jspecify.annotations.Nullable
         T at(PendingBytes out, PendingBytes err);
     }
 
     /**
-     * Waits for something in the outputs.
+     * Waits until the condition yields a result.
      *
-     * @return null when the time is over first
+     * @return null on timeout
      */
-    <T> @org.jspecify.annotations.Nullable T await(Look<T> look, long end)
+    <T> @org.jspecify.annotations.Nullable T await(Look<T> condition, long end)
             throws InterruptedException {
         lock.lockInterruptibly();
         try {
             while (true) {
-                T found = look.at(out, err);
+                T found = condition.at(out, err);
                 if (found != null) {
                     return found;
                 }
@@ -154,24 +153,24 @@ final class RemoteCommand {
                 if (left <= 0) {
                     return null;
                 }
-                boolean _ = news.await(left, TimeUnit.NANOSECONDS);
+                boolean _ = dataArrived.await(left, TimeUnit.NANOSECONDS);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /** Limits the bytes that wait on the host to what keeps a fast network busy. */
+    /** Limits the data buffered on the host to what a fast network needs to stay busy. */
     void limitBufferedBytes() {
-        free = Math.max(0, command.getRemoteWinSize() - WAITING);
+        reservedWindow = Math.max(0, command.getRemoteWinSize() - MAX_BUFFERED_BYTES);
     }
 
     /**
-     * Sends bytes, never more than the other side has room for: a channel that waits inside the
-     * library while its command has ended would stop all channels of the connection.
+     * Sends data without exceeding the remote window: a write that blocks inside SSHJ after the
+     * command has exited would stall every channel of the connection.
      *
-     * @param stall how long the other side may take nothing at all
-     * @return how many bytes could be sent; fewer than asked for when the command takes no more
+     * @param stall how long the host may go without accepting data
+     * @return the number of bytes sent; less than requested if the command stopped reading
      */
     int send(byte[] bytes, int length, Duration stall) throws InterruptedException {
         int sent = 0;
@@ -184,17 +183,17 @@ final class RemoteCommand {
             if (ended()) {
                 return sent;
             }
-            long there = Math.max(0, command.getRemoteWinSize() - free);
-            int room = (int) Math.min(there, Math.min(CHUNK, length - sent));
-            if (room > 0) {
+            long window = Math.max(0, command.getRemoteWinSize() - reservedWindow);
+            int chunkSize = (int) Math.min(window, Math.min(CHUNK, length - sent));
+            if (chunkSize > 0) {
                 try {
-                    input.write(bytes, sent, room);
+                    input.write(bytes, sent, chunkSize);
                     input.flush();
                 } catch (IOException e) {
                     broken = true;
                     return sent;
                 }
-                sent += room;
+                sent += chunkSize;
                 idle = 0;
                 end = System.nanoTime() + stall.toNanos();
             } else if (System.nanoTime() - end > 0) {
@@ -206,7 +205,7 @@ final class RemoteCommand {
         return sent;
     }
 
-    /** Whether the command, or the connection, has ended. */
+    /** Whether the command has exited or the connection is closed. */
     boolean ended() {
         if (broken || !command.isOpen()) {
             return true;
@@ -219,12 +218,12 @@ final class RemoteCommand {
         }
     }
 
-    /** Whether it ended because the connection did. */
+    /** Whether the connection was lost. */
     boolean broken() {
         return broken;
     }
 
-    /** The rest of an output. */
+    /** Returns the unconsumed part of stderr or stdout. */
     String rest(boolean ofErr) {
         lock.lock();
         try {
@@ -235,9 +234,9 @@ final class RemoteCommand {
     }
 
     /**
-     * Ends it without waiting: closing a channel whose command goes on takes half a minute. Where
-     * the connection is what has ended, no signal may slip out before it: that would end some of
-     * what runs there and leave the rest without its shell, which nobody could find again.
+     * Kills the command asynchronously, because closing the channel of a running command blocks for
+     * 30 seconds. No signal is sent once the connection has failed: it could kill the shell but not
+     * its children, which could then not be found again.
      */
     void abandon() {
         Thread.ofVirtual()
@@ -250,27 +249,28 @@ final class RemoteCommand {
                         }
                         command.close();
                     } catch (IOException e) {
-                        // The connection is gone, and the channel with it.
+                        // The channel was closed with the connection.
                         broken = true;
                     }
                 });
     }
 
     /**
-     * Tells the command that nothing more will come.
+     * Closes the command's stdin.
      *
-     * @return whether it has ended then
+     * @return whether the command exited within the timeout
      */
-    boolean endInput(Duration most) throws InterruptedException {
+    boolean endInput(Duration timeout) throws InterruptedException {
         try {
             input.close();
         } catch (IOException e) {
             broken = true;
         }
-        return await((o, _) -> o.ended() ? true : null, System.nanoTime() + most.toNanos()) != null;
+        return await((o, _) -> o.ended() ? true : null, System.nanoTime() + timeout.toNanos())
+                != null;
     }
 
-    /** Lets it end by itself: its input is at an end. */
+    /** Closes stdin and the channel asynchronously, letting the command exit on its own. */
     void finish() {
         Thread.ofVirtual()
                 .start(() -> {

@@ -17,51 +17,50 @@ import net.schmizz.sshj.connection.channel.OpenFailException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@code sh} that lives as long as the connection and runs one script after the other, each in
- * a subshell. A script goes in over the shell's input, so that neither it nor what it is given can
- * be seen in a list of processes; marks that nobody can guess tell its output from all other. Not
- * safe for several threads at once.
+ * A long-lived {@code sh} that runs scripts sequentially, each in a subshell. Scripts are sent on
+ * stdin, so neither they nor their arguments appear in the process list. Random markers delimit
+ * each script's output. Not thread-safe.
  */
 final class RemoteShell {
-    /** The most a script may print on each of its outputs. */
+    /** The maximum bytes that a script may write to each of stdout and stderr. */
     static final int MOST = 16 * 1024 * 1024;
 
-    private static final Duration OPENING = Duration.ofSeconds(30);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Scripts of so many characters are not sent twice. */
-    private static final int LONG = 200;
+    /** Scripts of at least this length are cached in the shell instead of being resent. */
+    private static final int MIN_CACHED_LENGTH = 200;
 
     private final SshConnection connection;
-    private final RunAs rights;
+    private final RunAs runAs;
     private final RemoteCommand exec;
     private final String nonce;
     private final ShellProcessId process;
-    private final Map<String, String> texts = new HashMap<>();
+    private final Map<String, String> cachedScripts = new HashMap<>();
     private int count;
     private boolean usable = true;
-    private boolean atEnd;
+    private boolean isKiller;
     private boolean unfinished;
 
     private RemoteShell(
             SshConnection connection,
-            RunAs rights,
+            RunAs runAs,
             RemoteCommand exec,
             String nonce,
             ShellProcessId process) {
         this.connection = connection;
-        this.rights = rights;
+        this.runAs = runAs;
         this.exec = exec;
         this.nonce = nonce;
         this.process = process;
     }
 
-    static RemoteShell open(SshConnection connection, RunAs rights)
+    static RemoteShell open(SshConnection connection, RunAs runAs)
             throws Failure, InterruptedException {
         RemoteCommand exec;
         try {
-            exec = SudoShell.shell(connection, rights);
+            exec = SudoShell.shell(connection, runAs);
         } catch (IOException e) {
-            // A host that gives no more channels is still there.
+            // A refused channel does not mean that the connection is lost.
             throw noShell(connection)
                     .why(String.valueOf(e.getMessage()))
                     .cause(e instanceof OpenFailException ? e : new BrokeWhileOpening(e));
@@ -77,7 +76,7 @@ final class RemoteShell {
                         .getBytes(StandardCharsets.UTF_8);
         boolean open = false;
         try {
-            int _ = exec.send(begin, begin.length, OPENING);
+            int _ = exec.send(begin, begin.length, OPEN_TIMEOUT);
             byte[] hello = ("\n" + nonce + " hello ").getBytes(StandardCharsets.US_ASCII);
             String words =
                     exec.await(
@@ -91,15 +90,15 @@ final class RemoteShell {
                                 }
                                 return out.ended() && err.ended() ? "" : null;
                             },
-                            System.nanoTime() + OPENING.toNanos());
+                            System.nanoTime() + OPEN_TIMEOUT.toNanos());
             Optional<ShellProcessId> process = ShellProcessId.of(words == null ? "" : words);
             if (process.isEmpty()) {
                 String why =
                         exec.broken()
-                                ? "the connection broke"
+                                ? "the connection was lost"
                                 : words == null
-                                        ? "/bin/sh did not answer within "
-                                                + OPENING.toSeconds()
+                                        ? "/bin/sh did not respond within "
+                                                + OPEN_TIMEOUT.toSeconds()
                                                 + " s"
                                         : "/bin/sh could not be started";
                 Failure failure =
@@ -111,7 +110,7 @@ final class RemoteShell {
                 throw exec.broken() ? failure.cause(new BrokeWhileOpening(null)) : failure;
             }
             open = true;
-            return new RemoteShell(connection, rights, exec, nonce, process.get());
+            return new RemoteShell(connection, runAs, exec, nonce, process.get());
         } finally {
             if (!open) {
                 exec.abandon();
@@ -119,7 +118,7 @@ final class RemoteShell {
         }
     }
 
-    /** Whether a shell could not be opened because the connection broke at that very moment. */
+    /** Whether opening a shell failed because the connection was lost at that moment. */
     static boolean broke(Failure failure) {
         return failure.getCause() instanceof BrokeWhileOpening;
     }
@@ -128,16 +127,16 @@ final class RemoteShell {
         private static final long serialVersionUID = 1L;
 
         BrokeWhileOpening(@Nullable IOException how) {
-            super("the connection broke while a shell was opened", how);
+            super("the connection was lost while opening a shell", how);
         }
     }
 
     private static Failure noShell(SshConnection connection) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
-                        "%s does not give %s a shell"
+                        "cannot open a shell on %s as %s"
                                 .formatted(connection.target().name(), connection.user()))
-                .help("see what it answers: " + connection.byHand() + " /bin/sh -c id");
+                .help("try: " + connection.byHand() + " /bin/sh -c id");
     }
 
     /** Whether it can run another script. */
@@ -146,14 +145,14 @@ final class RemoteShell {
     }
 
     RunAs rights() {
-        return rights;
+        return runAs;
     }
 
     SshConnection connection() {
         return connection;
     }
 
-    /** A script that may still be at work on the host, because it was not seen to its end. */
+    /** Returns the shell's process if a script did not finish and may still be running. */
     Optional<ShellProcessId> unfinished() {
         return unfinished ? Optional.of(process) : Optional.empty();
     }
@@ -166,22 +165,21 @@ final class RemoteShell {
     /**
      * Runs a script.
      *
-     * @param most the most bytes it may print on each output
+     * @param maxOutput the output limit per stream, in bytes
      */
-    ScriptOutput run(Script script, int most) throws Failure, InterruptedException {
+    ScriptOutput run(Script script, int maxOutput) throws Failure, InterruptedException {
         List<ScriptOutput> one = new ArrayList<>();
-        run(List.of(script), most, one::add);
+        run(List.of(script), maxOutput, one::add);
         return one.getFirst();
     }
 
     /**
-     * Runs scripts in their order. All of them go out at once: the shell reads one after the other
-     * from its input, so that the way there and back is paid once.
+     * Runs scripts in order. They are sent together, so the batch costs one round trip.
      *
-     * @param most the most bytes each may print on each output
-     * @param outputs gets what each printed, as soon as it has ended
+     * @param maxOutput the output limit per script and stream, in bytes
+     * @param outputs receives each script's output as soon as it exits
      */
-    void run(List<Script> scripts, int most, Consumer<ScriptOutput> outputs)
+    void run(List<Script> scripts, int maxOutput, Consumer<ScriptOutput> outputs)
             throws Failure, InterruptedException {
         StringBuilder text = new StringBuilder();
         List<ScriptOutputParser> frames = new ArrayList<>();
@@ -189,27 +187,27 @@ final class RemoteShell {
         String files = FileStatusBatch.ask(scripts);
         text.append(files);
         for (Script script : scripts) {
-            frames.add(frame(script, most, frames.size() + 1 == scripts.size(), text));
+            frames.add(frame(script, maxOutput, frames.size() + 1 == scripts.size(), text));
         }
         if (!files.isEmpty()) {
-            // The next script may change them.
+            // Later scripts may modify these files.
             text.append("unset ").append(FileStatusBatch.VARIABLE).append('\n');
         }
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-        Script now = scripts.getFirst();
-        long deadline = System.nanoTime() + now.deadline().toNanos();
+        Script current = scripts.getFirst();
+        long deadline = System.nanoTime() + current.deadline().toNanos();
         usable = false;
         unfinished = true;
         try {
-            int sent = exec.send(bytes, bytes.length, now.deadline());
+            int sent = exec.send(bytes, bytes.length, current.deadline());
             if (sent < bytes.length && !exec.ended()) {
-                throw tooLong(now);
+                throw timedOut(current);
             }
             for (int i = 0; i < frames.size(); i++) {
-                now = scripts.get(i);
+                current = scripts.get(i);
                 ScriptOutput output = exec.await(frames.get(i), deadline);
                 if (output == null) {
-                    throw tooLong(now);
+                    throw timedOut(current);
                 }
                 outputs.accept(output);
                 if (i + 1 < scripts.size()) {
@@ -226,9 +224,9 @@ final class RemoteShell {
             throw Failure.of(
                             Failure.Kind.FAILED,
                             "a script on %s printed more than %d MiB"
-                                    .formatted(connection.target().name(), most >> 20))
-                    .why("it was ended" + ShellQuoting.colon(now.text()))
-                    .help("let it print less, or into a file");
+                                    .formatted(connection.target().name(), maxOutput >> 20))
+                    .why("it was killed" + ShellQuoting.colon(current.text()))
+                    .help("reduce its output, or redirect it to a file");
         } catch (ScriptOutputParser.Ended e) {
             throw ended();
         } finally {
@@ -238,7 +236,7 @@ final class RemoteShell {
         }
     }
 
-    /** Adds what marks the place on both outputs where the next script begins. */
+    /** Appends commands that print the next script's start marker on stdout and stderr. */
     private void begin(StringBuilder text) {
         String echo = "echo '" + mark(count + 1, "begin") + "'";
         text.append(echo).append("; ").append(echo).append(" >&2\n");
@@ -249,10 +247,10 @@ final class RemoteShell {
     }
 
     /**
-     * Adds a script to what is sent, and the mark of its end; with it goes that of the next one's
-     * beginning, since each thing printed by itself is a packet of its own.
+     * Appends a script and its end marker. The next script's start marker is printed by the same
+     * {@code echo}, because every write becomes a separate packet.
      */
-    private ScriptOutputParser frame(Script script, int most, boolean last, StringBuilder text)
+    private ScriptOutputParser frame(Script script, int maxOutput, boolean last, StringBuilder text)
             throws Failure {
         String begin = mark(++count, "begin");
         String end = mark(count, "end");
@@ -264,52 +262,52 @@ final class RemoteShell {
         return new ScriptOutputParser(
                 (begin + "\n").getBytes(StandardCharsets.US_ASCII),
                 end.getBytes(StandardCharsets.US_ASCII),
-                most);
+                maxOutput);
     }
 
     /**
-     * A script's text as a word for the shell. Most tasks ask with one of a few long texts, so
-     * those are given to the shell once, and by name from then on.
+     * Returns a shell word that expands to the script. Most tasks use one of a few long scripts, so
+     * these are stored in shell variables and sent only once.
      */
     private String code(String script, StringBuilder text) throws Failure {
-        if (script.length() < LONG) {
+        if (script.length() < MIN_CACHED_LENGTH) {
             return ShellQuoting.quoted(script);
         }
-        String name = texts.get(script);
+        String name = cachedScripts.get(script);
         if (name == null) {
             if (script.contains(Script.ID)) {
                 text.append(": \"${").append(Script.ID).append(":=$(id 2>/dev/null)}\"\n");
             }
-            name = "rappel_text_" + texts.size();
+            name = "rappel_text_" + cachedScripts.size();
             text.append(name).append('=').append(ShellQuoting.quoted(script)).append('\n');
-            texts.put(script, name);
+            cachedScripts.put(script, name);
         }
         return "\"$" + name + "\"";
     }
 
-    private Failure tooLong(Script script) throws InterruptedException {
-        String said = exec.rest(false) + exec.rest(true);
+    private Failure timedOut(Script script) throws InterruptedException {
+        String printed = exec.rest(false) + exec.rest(true);
         boolean gone = kill();
         if (!gone && !(script.impact() instanceof Script.Impact.Any)) {
             return Failure.of(
                             Failure.Kind.UNREACHABLE,
-                            connection.target().name() + " does not answer any more")
+                            connection.target().name() + " stopped responding")
                     .why(
-                            "a command that only reads did not end within %s s"
+                            "a read-only command did not finish within %s s"
                                     .formatted(seconds(script.deadline())))
-                    .help("check its console: the host or one of its disks may hang");
+                    .help("check its console: the host or one of its disks may be hung");
         }
         return Failure.of(
                         Failure.Kind.FAILED,
-                        "a script on %s did not end within %s s"
+                        "a script on %s did not finish within %s s"
                                 .formatted(connection.target().name(), seconds(script.deadline())))
                 .why(
                         (gone
-                                        ? "it was stopped, with all processes that it had started"
-                                        : "it could not be stopped and may still be running")
+                                        ? "it was killed, along with its child processes"
+                                        : "it could not be killed and may still be running")
                                 + ShellQuoting.colon(script.text()))
                 .evidence(
-                        ShellQuoting.lastLines(said, 8).stream()
+                        ShellQuoting.lastLines(printed, 8).stream()
                                 .filter(line -> !line.contains(nonce))
                                 .toList());
     }
@@ -324,16 +322,16 @@ final class RemoteShell {
         if (exec.broken() || !connection.isAlive()) {
             return Failure.of(
                             Failure.Kind.UNREACHABLE,
-                            "the connection to %s broke while a script ran"
+                            "lost the connection to %s while a script was running"
                                     .formatted(connection.target().name()))
                     .why("it is not known whether the script finished")
                     .help("check whether the host is up");
         }
         return Failure.of(
                         Failure.Kind.FAILED,
-                        "the shell on %s ended while a script ran"
+                        "the shell on %s exited while a script was running"
                                 .formatted(connection.target().name()))
-                .why("something killed it; it is not known whether the script finished")
+                .why("it was killed; it is not known whether the script finished")
                 .evidence(ShellQuoting.lastLines(exec.rest(true), 5));
     }
 
@@ -345,9 +343,9 @@ final class RemoteShell {
         }
     }
 
-    /** Runs a script that ends another one; when that does not help, nothing more is tried. */
+    /** Runs a script that kills another script. If it hangs too, no further kill is attempted. */
     boolean endTree(Script script) throws InterruptedException {
-        atEnd = true;
+        isKiller = true;
         try {
             return run(script, MOST).status() == 0;
         } catch (Failure e) {
@@ -355,10 +353,10 @@ final class RemoteShell {
         }
     }
 
-    /** Ends the script with all that it started; what cannot be ended in time is left. */
+    /** Kills the running script and its descendants; returns false if that fails or times out. */
     private boolean kill() throws InterruptedException {
         boolean gone =
-                !atEnd && connection.isAlive() && ProcessTree.kill(connection, rights, process);
+                !isKiller && connection.isAlive() && ProcessTree.kill(connection, runAs, process);
         unfinished = !gone;
         return gone;
     }

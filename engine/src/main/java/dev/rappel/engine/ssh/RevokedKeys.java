@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import net.schmizz.sshj.common.Buffer;
 
 /**
- * The keys that no host may show ({@code RevokedHostKeys} in ssh_config(5)): public keys, one a
- * line, or what {@code ssh-keygen -k} writes (PROTOCOL.krl in OpenSSH).
+ * Revoked host keys ({@code RevokedHostKeys} in ssh_config(5)): either one public key per line, or
+ * a KRL from {@code ssh-keygen -k} (OpenSSH's PROTOCOL.krl).
  */
 final class RevokedKeys {
     private static final byte[] MAGIC = "SSHKRL\n\0".getBytes(StandardCharsets.US_ASCII);
@@ -36,8 +36,7 @@ final class RevokedKeys {
     /**
      * Reads the file.
      *
-     * @throws IOException also where it says something that cannot be understood: then nobody knows
-     *     which keys are good
+     * @throws IOException also if any part cannot be parsed, since no key can then be trusted
      */
     static RevokedKeys read(Path file) throws IOException {
         byte[] all = Files.readAllBytes(file);
@@ -56,8 +55,9 @@ final class RevokedKeys {
             if (!line.isEmpty() && !line.startsWith("#")) {
                 keys.add(
                         PublicKeyBlob.ofLine(line)
-                                .orElseThrow(
-                                        () -> new IOException("it has a line that is no key")));
+                                .orElseThrow(() ->
+                                        new IOException(
+                                                "it contains a line that is not a public key")));
             }
         }
     }
@@ -66,16 +66,16 @@ final class RevokedKeys {
         all.readRawBytes(new byte[MAGIC.length]);
         long version = all.readUInt32();
         if (version != VERSION) {
-            throw new IOException("it has version " + version + " of its format");
+            throw new IOException("unsupported KRL format version " + version);
         }
-        // Its number, when it was made, and flags.
+        // Skip the KRL version, generation date and flags.
         all.readRawBytes(new byte[3 * Long.BYTES]);
         byte[] _ = all.readBytes();
         String _ = all.readString();
         while (all.available() > 0) {
             int type = all.readByte() & 0xff;
             if (type == 4) {
-                // Signatures, which ssh does not look at either; nothing follows them.
+                // Signatures come last; ssh ignores them too.
                 return;
             }
             Buffer.PlainBuffer section = new Buffer.PlainBuffer(all.readBytes());
@@ -84,7 +84,7 @@ final class RevokedKeys {
                 case 2 -> each(section, keys);
                 case 3, 5 -> each(section, hashes);
                 case 255 -> extension(section);
-                default -> throw new IOException("it has a section of type " + type);
+                default -> throw new IOException("unsupported KRL section type " + type);
             }
         }
     }
@@ -99,7 +99,7 @@ final class RevokedKeys {
     private static void extension(Buffer.PlainBuffer section) throws IOException {
         String name = section.readString();
         if (section.readBoolean()) {
-            throw new IOException("it has an extension that must be understood: " + name);
+            throw new IOException("unsupported critical KRL extension: " + name);
         }
     }
 
@@ -110,26 +110,26 @@ final class RevokedKeys {
         byte[] _ = section.readBytes();
         while (section.available() > 0) {
             int type = section.readByte() & 0xff;
-            Buffer.PlainBuffer some = new Buffer.PlainBuffer(section.readBytes());
-            Predicate<Issued> those =
+            Buffer.PlainBuffer subsection = new Buffer.PlainBuffer(section.readBytes());
+            Predicate<Issued> matches =
                     switch (type) {
                         case 0x20 -> {
                             Set<BigInteger> serials = new HashSet<>();
-                            while (some.available() > 0) {
-                                serials.add(some.readUInt64AsBigInteger());
+                            while (subsection.available() > 0) {
+                                serials.add(subsection.readUInt64AsBigInteger());
                             }
                             yield c -> serials.contains(c.serial());
                         }
                         case 0x21 -> {
-                            BigInteger first = some.readUInt64AsBigInteger();
-                            BigInteger last = some.readUInt64AsBigInteger();
+                            BigInteger first = subsection.readUInt64AsBigInteger();
+                            BigInteger last = subsection.readUInt64AsBigInteger();
                             yield c ->
                                     c.serial().compareTo(first) >= 0
                                             && c.serial().compareTo(last) <= 0;
                         }
                         case 0x22 -> {
-                            BigInteger offset = some.readUInt64AsBigInteger();
-                            BigInteger bits = some.readMPInt();
+                            BigInteger offset = subsection.readUInt64AsBigInteger();
+                            BigInteger bits = subsection.readMPInt();
                             yield c -> {
                                 BigInteger at = c.serial().subtract(offset);
                                 return at.signum() >= 0
@@ -139,19 +139,21 @@ final class RevokedKeys {
                         }
                         case 0x23 -> {
                             Set<String> ids = new HashSet<>();
-                            while (some.available() > 0) {
-                                ids.add(some.readString());
+                            while (subsection.available() > 0) {
+                                ids.add(subsection.readString());
                             }
                             yield c -> ids.contains(c.id());
                         }
                         case 0x39 -> {
-                            extension(some);
+                            extension(subsection);
                             yield _ -> false;
                         }
-                        default -> throw new IOException("it has certificates of type " + type);
+                        default ->
+                                throw new IOException(
+                                        "unsupported KRL certificate section type " + type);
                     };
             certificates.add(c ->
-                    authority.filter(a -> !a.equals(c.authority())).isEmpty() && those.test(c));
+                    authority.filter(a -> !a.equals(c.authority())).isEmpty() && matches.test(c));
         }
     }
 
@@ -163,7 +165,7 @@ final class RevokedKeys {
                                 || hashes.contains(hash("SHA-256", key))));
     }
 
-    /** Whether a certificate is revoked by its serial number or name. */
+    /** Whether a certificate is revoked by serial number or key ID. */
     boolean has(Issued certificate) {
         return certificates.stream().anyMatch(c -> c.test(certificate));
     }
@@ -172,7 +174,7 @@ final class RevokedKeys {
         try {
             return new PublicKeyBlob(MessageDigest.getInstance(algorithm).digest(key.bytes()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + algorithm, e);
+            throw new IllegalStateException("every JDK provides " + algorithm, e);
         }
     }
 }

@@ -3,13 +3,13 @@ package dev.rappel.engine.ssh;
 import java.util.Optional;
 
 /**
- * The way to a host; with neither of both, directly.
+ * How a host is reached; directly if both components are empty.
  *
- * @param jump our connection to the last host in between
- * @param command a program that leads there, for the user's shell
+ * @param jump the connection to the last jump host
+ * @param command a proxy command, run in the user's shell
  */
 record Route(Optional<SshConnection> jump, Optional<String> command) {
-    /** The way that the configuration names, where it names no host to go through. */
+    /** Returns the configured route for a host that has no jump hosts. */
     static Route of(SshSettings settings) {
         return new Route(Optional.empty(), settings.proxyCommand());
     }

@@ -6,32 +6,33 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The locks of one run. An inventory may have two names for one machine: the first one takes its
- * lock, and for the other that counts as having it. Safe for many threads.
+ * The host locks of one run. If an inventory has two names for one machine, they share the lock
+ * acquired under the first. Thread-safe.
  */
 final class RunLocks {
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
-    /** Tells this run's own locks from all others. */
+    /** Distinguishes this run's locks from those of other runs. */
     private final String token = SudoShell.nonce();
 
-    /** By the words that they are known by on their hosts. */
+    /** The locks, by nonce. */
     private final Map<String, HostLock> held = new ConcurrentHashMap<>();
 
     /**
-     * Takes the host on the other side. The lock of a run that was this machine's and has ended
-     * gives way: the host may not notice for long that its connection is gone.
+     * Locks the connected host. A lock held by a dead run from this machine is broken, because the
+     * host may take a long time to notice the lost connection.
      *
-     * @param before what was held of this host until its connection broke
-     * @param holder who we are, for those who come later
-     * @throws Failure of kind LOCKED when another run has it; says which and since when
+     * @param before the lock held on this host before a reconnect
+     * @param holder describes this run to others that find the host locked
+     * @throws Failure of kind LOCKED if another run holds the lock; names the holder and start time
      */
     HostLock take(SshConnection connection, Optional<HostLock> before, String holder)
             throws Failure, InterruptedException {
         String machine = before.map(HostLock::machine).orElse(connection.target().name());
         for (int tries = 1; ; tries++) {
             HostLock lock = HostLock.begin(connection, machine);
-            // Known before the host has it: the other name may meet it there at once.
+            // Register before acquiring: another name for the machine may encounter the lock
+            // immediately.
             held.put(lock.word(), lock);
             boolean taken = false;
             try {
@@ -40,14 +41,16 @@ final class RunLocks {
                 if (taken) {
                     return lock;
                 }
-                LockHolder has = other.get();
-                HostLock own = held.get(has.word());
+                LockHolder current = other.get();
+                HostLock own = held.get(current.word());
                 if (own != null && own.holds()) {
                     return own;
                 }
-                boolean ours = has.token().equals(token);
-                if (!(ours || has.isGone()) || tries == TRIES || !has.end(connection, !ours)) {
-                    throw has.refusal(connection);
+                boolean ours = current.token().equals(token);
+                if (!(ours || current.isGone())
+                        || tries == MAX_ATTEMPTS
+                        || !current.end(connection, !ours)) {
+                    throw current.refusal(connection);
                 }
             } finally {
                 if (!taken) {

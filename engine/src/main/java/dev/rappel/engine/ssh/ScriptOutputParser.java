@@ -3,9 +3,9 @@ package dev.rappel.engine.ssh;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Finds one script's two outputs between their marks. */
+/** Extracts one script's stdout and stderr from between their markers. */
 final class ScriptOutputParser implements RemoteCommand.Look<ScriptOutput> {
-    /** The shell is gone; an answer will not come. */
+    /** The shell exited before the script's end marker. */
     static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ final class ScriptOutputParser implements RemoteCommand.Look<ScriptOutput> {
         }
     }
 
-    /** More was printed than can be kept. */
+    /** The script exceeded the output limit. */
     static final class TooMuch extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -25,14 +25,14 @@ final class ScriptOutputParser implements RemoteCommand.Look<ScriptOutput> {
 
     private final byte[] begin;
     private final byte[] end;
-    private final int most;
+    private final int maxBytes;
     private boolean outBegun;
     private boolean errBegun;
 
-    ScriptOutputParser(byte[] begin, byte[] end, int most) {
+    ScriptOutputParser(byte[] begin, byte[] end, int maxBytes) {
         this.begin = begin;
         this.end = end;
-        this.most = most;
+        this.maxBytes = maxBytes;
     }
 
     @Override
@@ -53,7 +53,7 @@ final class ScriptOutputParser implements RemoteCommand.Look<ScriptOutput> {
             err.drop(err.lineEnd(errEnd + 1) + 1);
             return output;
         }
-        if (out.size() > most + 4096 || err.size() > most + 4096) {
+        if (out.size() > maxBytes + 4096 || err.size() > maxBytes + 4096) {
             out.drop(out.size());
             err.drop(err.size());
             throw new TooMuch();

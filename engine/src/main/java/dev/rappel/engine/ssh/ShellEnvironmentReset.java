@@ -1,38 +1,35 @@
 package dev.rappel.engine.ssh;
 
 /**
- * Switches off what the environment of a login can do to our shells, for every shell that is
- * started on a host. What it can do for the commands of tasks stays: proxies, {@code BASH_ENV},
- * functions such as {@code module}, its own {@code TMPDIR}.
+ * Shields every remote shell from settings in the login environment that would break it. Settings
+ * that matter to task commands are preserved: proxies, {@code BASH_ENV}, functions such as {@code
+ * module}, and {@code TMPDIR}.
  */
 final class ShellEnvironmentReset {
     /**
-     * Begins a command line, before the name of the shell. A variable that is read-only in the
-     * login's shell goes this way too.
+     * The command prefix for starting a shell. {@code env -u} also removes variables that are
+     * read-only in the login shell.
      *
-     * <p>{@code TMOUT} ends bash's {@code read}, and with it the shell that holds a host's lock;
-     * {@code SHELLOPTS} and {@code BASHOPTS} are bash's options, {@code CDPATH} and {@code
-     * GLOBIGNORE} change what a path means to it (bash(1), "Shell Variables"). {@code
-     * POSIXLY_CORRECT} and, up to grep 3.5, {@code GREP_OPTIONS} change what programs make of their
-     * arguments.
+     * <p>{@code TMOUT} makes bash's {@code read} time out, which would release the host lock.
+     * {@code SHELLOPTS} and {@code BASHOPTS} set bash options, and {@code CDPATH} and {@code
+     * GLOBIGNORE} affect path handling (bash(1), "Shell Variables"). {@code POSIXLY_CORRECT} and,
+     * up to grep 3.5, {@code GREP_OPTIONS} change how programs parse their arguments.
      */
     static final String WITHOUT =
             "/usr/bin/env -u TMOUT -u SHELLOPTS -u BASHOPTS -u CDPATH -u GLOBIGNORE"
                     + " -u POSIXLY_CORRECT -u GREP_OPTIONS";
 
     /**
-     * The first lines for a shell.
+     * The first commands sent to a new shell.
      *
-     * <p>Scripts run in the C locale. The login's {@code LC_ALL} and {@code LANGUAGE} are kept in
-     * shell variables, from which users' commands restore them.
+     * <p>Scripts run in the C locale. The login's {@code LC_ALL} and {@code LANGUAGE} are saved in
+     * shell variables and restored for users' commands.
      *
-     * <p>Bash before 5.1 writes each here-document to a file in {@code TMPDIR}, else in {@code
-     * /tmp} (its {@code lib/sh/tmpfile.c}), and passes over the command where that is full. So the
-     * first folder is taken that has room. Commands do not get to see it, unless the login has
-     * named one for them.
+     * <p>Bash before 5.1 writes each here-document to a file in {@code TMPDIR} or {@code /tmp} (see
+     * its {@code lib/sh/tmpfile.c}) and skips the command if that is full, so the first directory
+     * with free space is chosen. It is exported only if it is the login's own {@code TMPDIR}.
      *
-     * <p>A function that the environment brings along is run instead of the program or builtin of
-     * that name.
+     * <p>Inherited functions that shadow a program or builtin are unset.
      */
     static final String RESET =
             """

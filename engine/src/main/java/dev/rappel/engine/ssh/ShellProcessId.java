@@ -3,22 +3,21 @@ package dev.rappel.engine.ssh;
 import java.util.Optional;
 
 /**
- * A shell's process on a host, told from a later one that got the same number.
+ * Identifies a shell process on a host, even after its PID is reused.
  *
- * @param pid its number
- * @param start when it was started, in the host's own count since it booted
- * @param boot which of the host's boots that was
+ * @param pid the PID
+ * @param start the start time, in clock ticks since boot
+ * @param boot the host's boot ID
  */
 record ShellProcessId(String pid, String start, String boot) {
     /**
-     * The word by which others know a shell of ours, to be read by a shell that then becomes it.
-     * What it starts may bear the same word, but never its own number in it.
+     * The argument that marks a shell as Rappel's. The parent shell expands {@code $$} before it
+     * execs. Subshells inherit the argument, but it never matches their own PID.
      */
     static final String MARK = "rappel-work-$$";
 
     /**
-     * The shell function that sets {@code $self}; starts no process, because it is on the way of
-     * every connection.
+     * Shell code that sets {@code $self}. It forks no process, because it runs on every connection.
      */
     static final String NAME_ITSELF =
             """
@@ -32,9 +31,9 @@ record ShellProcessId(String pid, String start, String boot) {
             unset -f self; unset line boot
             """;
 
-    /** Parses the words of {@link #NAME_ITSELF}; empty where they are none. */
-    static Optional<ShellProcessId> of(String words) {
-        String[] parts = words.strip().split(" +", -1);
+    /** Parses the value set by {@link #NAME_ITSELF}; returns empty if it is malformed. */
+    static Optional<ShellProcessId> of(String text) {
+        String[] parts = text.strip().split(" +", -1);
         return parts.length == 3
                 ? Optional.of(new ShellProcessId(parts[0], parts[1], parts[2]))
                 : Optional.empty();

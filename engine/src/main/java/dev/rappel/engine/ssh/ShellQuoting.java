@@ -6,26 +6,28 @@ import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Quotes text so that a POSIX shell takes it for exactly what it is. */
+/** Quotes strings so that a POSIX shell reads them literally. */
 final class ShellQuoting {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
     private ShellQuoting() {}
 
-    /** One word, whatever is in it. */
+    /** Quotes a string as a single shell word. */
     static String quoted(String text) throws Failure {
         if (text.indexOf('\0') >= 0) {
-            throw Failure.of(Failure.Kind.INVALID, "a text for a host holds a NUL character")
-                    .help("take the NUL character out of the value");
+            throw Failure.of(
+                            Failure.Kind.INVALID,
+                            "cannot pass a string that contains a NUL character to a host")
+                    .help("remove the NUL character from the value");
         }
         return "'" + text.replace("'", "'\\''") + "'";
     }
 
     /**
-     * A script with its parameters and environment, to be run in a subshell: a mistake in its
-     * syntax then ends the subshell only.
+     * Returns a script with its parameters and environment, to be run in a subshell so that a
+     * syntax error exits only that subshell.
      *
-     * @param code a word that the shell takes for the script's text
+     * @param code a shell word that expands to the script
      */
     static String body(Script script, String code) throws Failure {
         StringBuilder body = new StringBuilder("set --");
@@ -38,7 +40,7 @@ final class ShellQuoting {
             if (!NAME.matcher(name).matches()) {
                 throw Failure.of(
                                 Failure.Kind.INVALID,
-                                "\"" + name + "\" cannot be the name of an environment variable")
+                                "\"" + name + "\" is not a valid environment variable name")
                         .help("use letters, digits and _ only");
             }
             body.append(name).append('=').append(quoted(word(variable.getValue())));
@@ -47,31 +49,32 @@ final class ShellQuoting {
         return body.append("eval ").append(code).append('\n').toString();
     }
 
-    /** A value as a script sees it; a secret in clear. */
+    /** Converts a value to the string that a script receives. Secrets are revealed. */
     static String word(Value value) {
         return switch (value) {
             case Value.Secret secret -> word(secret.reveal());
             case Value.Nothing nothing -> "";
             case Value.Scalar scalar -> scalar.written();
-            case Value.Items items -> throw notOne(value);
-            case Value.Fields fields -> throw notOne(value);
+            case Value.Items items -> throw notScalar(value);
+            case Value.Fields fields -> throw notScalar(value);
         };
     }
 
-    private static IllegalArgumentException notOne(Value value) {
+    private static IllegalArgumentException notScalar(Value value) {
         return new IllegalArgumentException(
-                "a script takes scalars, not " + value.getClass().getSimpleName());
+                "script arguments must be scalars, not " + value.getClass().getSimpleName());
     }
 
     /**
-     * A command of one line, to follow what is said of it; longer scripts say nothing to people.
+     * Returns {@code ": command"} to append to a message, or "" unless the script is one short
+     * line.
      */
     static String colon(String script) {
         String line = script.strip();
         return line.lines().count() != 1 || line.length() > 80 ? "" : ": " + line;
     }
 
-    /** The title of a script in a log: its first comment, or its first line. */
+    /** Returns a script's title for logs: its first comment, or its first line. */
     static String title(String script) {
         String first = script.strip().lines().findFirst().orElse("");
         String line =
@@ -83,9 +86,9 @@ final class ShellQuoting {
         return line.length() > 80 ? line.substring(0, 79) + "…" : line;
     }
 
-    /** The last lines of an output that are worth showing. */
-    static List<String> lastLines(String text, int most) {
+    /** Returns the last non-blank lines of an output. */
+    static List<String> lastLines(String text, int limit) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
-        return lines.subList(Math.max(0, lines.size() - most), lines.size());
+        return lines.subList(Math.max(0, lines.size() - limit), lines.size());
     }
 }

@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The address of this machine that connections come from, as far as ssh's configuration names it:
- * many a firewall lets one only pass.
+ * The local address to connect from, as set in the ssh configuration. Firewalls often allow only
+ * one.
  *
- * @param family {@code AddressFamily}, for both sides
- * @param address {@code BindAddress}: a name or an address
- * @param networkInterface {@code BindInterface}, which counts where there is no {@code BindAddress}
+ * @param family {@code AddressFamily}, for both ends
+ * @param address {@code BindAddress}: a name or an IP address
+ * @param networkInterface {@code BindInterface}; ignored if {@code BindAddress} is set
  */
 record SourceAddress(Family family, Optional<String> address, Optional<String> networkInterface) {
-    /** The kernel's choice. */
+    /** Lets the kernel choose. */
     static final SourceAddress ANY =
             new SourceAddress(Family.ANY, Optional.empty(), Optional.empty());
 
-    /** The versions of IP that may be used. */
+    /** The allowed IP versions. */
     enum Family {
         ANY,
         IPV4,
@@ -37,7 +37,7 @@ record SourceAddress(Family family, Optional<String> address, Optional<String> n
         }
     }
 
-    /** This machine does not have the address. */
+    /** The source address does not exist on this machine. */
     static final class Missing extends SocketException {
         private static final long serialVersionUID = 1L;
 
@@ -46,12 +46,12 @@ record SourceAddress(Family family, Optional<String> address, Optional<String> n
         }
     }
 
-    /** Those of a host's addresses that may be connected to, in their order. */
+    /** Filters a host's addresses by family, preserving their order. */
     List<InetAddress> reachable(InetAddress[] all) {
         return Arrays.stream(all).filter(family::has).toList();
     }
 
-    /** Lets a connection to a host's address come from here. */
+    /** Binds a socket to the source address for the given destination. */
     void bind(Socket socket, InetAddress host) throws Missing {
         if (address.isEmpty() && networkInterface.isEmpty()) {
             return;
@@ -60,7 +60,7 @@ record SourceAddress(Family family, Optional<String> address, Optional<String> n
         try {
             InetAddress from =
                     named().filter(same::has)
-                            // As ssh does: the others lead nowhere, where there is a choice.
+                            // Like ssh, use a loopback or link-local address only as a last resort.
                             .min(
                                     Comparator.comparing(
                                             a -> a.isLoopbackAddress() || a.isLinkLocalAddress()))
@@ -79,7 +79,7 @@ record SourceAddress(Family family, Optional<String> address, Optional<String> n
         return found == null ? Stream.empty() : found.inetAddresses();
     }
 
-    /** As the configuration has it. */
+    /** Returns the setting in ssh_config syntax. */
     @Override
     public String toString() {
         return address.map(a -> "BindAddress " + a)

@@ -13,17 +13,17 @@ import java.util.List;
 import net.schmizz.sshj.common.Buffer;
 
 /**
- * The agent that holds a user's keys (draft-miller-ssh-agent). Each question has a connection of
- * its own, so that many threads can ask.
+ * A client for ssh-agent (draft-miller-ssh-agent). Thread-safe: each request uses its own
+ * connection.
  */
 final class SshAgent {
-    private static final int IDENTITIES_QUESTION = 11;
+    private static final int REQUEST_IDENTITIES = 11;
     private static final int IDENTITIES = 12;
-    private static final int SIGN_QUESTION = 13;
+    private static final int SIGN_REQUEST = 13;
     private static final int SIGNATURE = 14;
     private static final int RSA_SHA2_512 = 4;
-    private static final int LONGEST = 1 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** A key that the agent holds. */
     record Identity(PublicKeyBlob key, String comment) {}
@@ -34,24 +34,24 @@ final class SshAgent {
         this.socket = socket;
     }
 
-    /** The keys it holds, in its order. */
+    /** Lists the agent's keys, in its order. */
     List<Identity> identities() throws IOException {
-        Buffer.PlainBuffer answer =
-                ask(new Buffer.PlainBuffer().putByte((byte) IDENTITIES_QUESTION), IDENTITIES);
-        long count = answer.readUInt32();
+        Buffer.PlainBuffer response =
+                send(new Buffer.PlainBuffer().putByte((byte) REQUEST_IDENTITIES), IDENTITIES);
+        long count = response.readUInt32();
         List<Identity> identities = new ArrayList<>();
         for (long i = 0; i < count; i++) {
             identities.add(
-                    new Identity(new PublicKeyBlob(answer.readBytes()), answer.readString()));
+                    new Identity(new PublicKeyBlob(response.readBytes()), response.readString()));
         }
         return identities;
     }
 
     byte[] sign(PublicKeyBlob key, byte[] data) throws IOException {
         boolean rsa = key.type().filter(t -> t.startsWith("ssh-rsa")).isPresent();
-        return ask(
+        return send(
                         new Buffer.PlainBuffer()
-                                .putByte((byte) SIGN_QUESTION)
+                                .putByte((byte) SIGN_REQUEST)
                                 .putBytes(key.bytes())
                                 .putBytes(data)
                                 .putUInt32(rsa ? RSA_SHA2_512 : 0),
@@ -59,8 +59,8 @@ final class SshAgent {
                 .readBytes();
     }
 
-    private Buffer.PlainBuffer ask(Buffer.PlainBuffer question, int expected) throws IOException {
-        byte[] body = question.getCompactData();
+    private Buffer.PlainBuffer send(Buffer.PlainBuffer request, int expected) throws IOException {
+        byte[] body = request.getCompactData();
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
                 Ending _ = Ending.of(channel)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
@@ -70,13 +70,13 @@ final class SshAgent {
                 channel.write(out);
             }
             int length = read(channel, 4).getInt();
-            if (length < 1 || length > LONGEST) {
+            if (length < 1 || length > MAX_RESPONSE_BYTES) {
                 throw new IOException("the agent sent " + length + " bytes");
             }
             ByteBuffer in = read(channel, length);
             int kind = in.get() & 0xff;
             if (kind != expected) {
-                throw new IOException("the agent refused");
+                throw new IOException("the agent refused the request");
             }
             byte[] rest = new byte[in.remaining()];
             in.get(rest);
@@ -85,8 +85,8 @@ final class SshAgent {
     }
 
     /**
-     * Ends a conversation that takes too long: an agent that was forwarded from a machine which
-     * sleeps now takes questions, and never answers. A person may have to agree to a signature.
+     * Closes the channel after a timeout. An agent forwarded from a suspended machine accepts
+     * requests but never responds. The timeout leaves time for a user to confirm a signature.
      */
     private record Ending(Thread thread) implements AutoCloseable {
         static Ending of(SocketChannel channel) {
@@ -94,10 +94,10 @@ final class SshAgent {
                     Thread.ofVirtual()
                             .start(() -> {
                                 try {
-                                    Thread.sleep(PATIENCE);
+                                    Thread.sleep(TIMEOUT);
                                     channel.close();
-                                } catch (InterruptedException | IOException over) {
-                                    // It has answered.
+                                } catch (InterruptedException | IOException e) {
+                                    // The agent responded in time.
                                 }
                             }));
         }

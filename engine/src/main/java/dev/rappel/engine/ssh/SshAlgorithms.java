@@ -26,7 +26,7 @@ import net.schmizz.sshj.transport.random.SingletonRandomFactory;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
-/** The algorithms that we speak: one configuration of SSHJ for all connections of a run. */
+/** The supported algorithms, as one SSHJ configuration shared by all connections of a run. */
 final class SshAlgorithms {
     private static final List<Factory.Named<Cipher>> CIPHERS =
             List.of(
@@ -36,7 +36,9 @@ final class SshAlgorithms {
                     BlockCiphers.AES256CTR(),
                     ChachaPolyCiphers.CHACHA_POLY_OPENSSH());
 
-    /** Host certificates, the best first; SSHJ has those with RSA keys for SHA-1 only. */
+    /**
+     * Host certificate algorithms in order of preference. SSHJ's own RSA variants only use SHA-1.
+     */
     private static final List<Factory.Named<KeyAlgorithm>> CERTIFICATES =
             List.of(
                     KeyAlgorithms.EdDSA25519CertV01(),
@@ -60,9 +62,9 @@ final class SshAlgorithms {
                     Macs.HMACSHA2512());
 
     /**
-     * Both sides must name a common MAC, also where they agree on a cipher that needs none
-     * (AES-GCM, ChaCha20-Poly1305: PROTOCOL of OpenSSH, 1.6 and 1.7). Hosts whose sshd takes only
-     * these are reached with such a cipher.
+     * MACs that are advertised but not implemented. Negotiation needs a common MAC even for ciphers
+     * that use none (AES-GCM and ChaCha20-Poly1305; OpenSSH's PROTOCOL, 1.6 and 1.7), so hosts that
+     * allow only these MACs are reachable with such a cipher.
      */
     private static final List<String> UNUSED_MACS =
             List.of(
@@ -73,7 +75,7 @@ final class SshAlgorithms {
                     "hmac-sha1-etm@openssh.com",
                     "hmac-sha1");
 
-    /** A MAC by name only. */
+    /** A MAC that can be negotiated but not used. */
     private record UnusedMac(String getName) implements Factory.Named<MAC> {
         @Override
         public MAC create() {
@@ -85,21 +87,21 @@ final class SshAlgorithms {
 
     private SshAlgorithms() {}
 
-    /** The names of the certificates that a host may show, the best first. */
+    /** Returns the host certificate algorithm names, in order of preference. */
     static List<String> certificates() {
         return Factory.Named.Util.getNames(CERTIFICATES);
     }
 
     /**
-     * Makes it; some dozen milliseconds the first time in a process.
+     * Builds the configuration. The first call in a process takes tens of milliseconds.
      *
-     * <p>AES-GCM comes first because processors do it; nothing with SHA-1 is used.
+     * <p>AES-GCM is preferred because CPUs accelerate it. SHA-1 is never used.
      */
     static Config offered() {
         SshCryptoProvider.use();
         DefaultConfig config =
                 new DefaultConfig() {
-                    // Its own would try each cipher that SSHJ has, a tenth of a second long.
+                    // The default implementation probes every cipher, which takes 0.1 s.
                     @Override
                     protected void initCipherFactories() {
                         setCipherFactories(CIPHERS);
@@ -119,7 +121,7 @@ final class SshAlgorithms {
                         DHGroups.Group18SHA512(),
                         DHGroups.Group14SHA256(),
                         new DHGexSHA256.Factory(),
-                        // They take longer, and are for hosts that take no other.
+                        // Slower, so only chosen for hosts that accept nothing else.
                         HybridKeyExchange.MLKEM768,
                         HybridKeyExchange.SNTRUP761,
                         HybridKeyExchange.SNTRUP761_OPENSSH));
@@ -136,13 +138,13 @@ final class SshAlgorithms {
                                         KeyAlgorithms.RSASHA256()),
                                 CERTIFICATES.stream())
                         .toList());
-        // Certificates are checked by HostKeyCheck, which also looks at their type.
+        // HostKeyCheck verifies certificates, including their type.
         config.setVerifyHostKeyCertificates(false);
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
         return config;
     }
 
-    /** SSHJ logs each failure again, with a stack trace; all that we need is in the exception. */
+    /** Silences SSHJ, which logs a stack trace for every failure that it also throws. */
     private static final LoggerFactory SILENT =
             new LoggerFactory() {
                 @Override

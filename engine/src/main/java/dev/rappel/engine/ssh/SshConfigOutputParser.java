@@ -11,18 +11,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads what {@code ssh -G} prints: one setting a line, the name in lower case first. */
+/** Parses the output of {@code ssh -G}: one setting per line, starting with its lower-case name. */
 final class SshConfigOutputParser {
-    private static final Duration CONNECT = Duration.ofSeconds(10);
-    private static final Duration ALIVE = Duration.ofSeconds(15);
+    private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_ALIVE_INTERVAL = Duration.ofSeconds(15);
     private static final int ALIVE_COUNT = 3;
     private static final Optional<String> YES = Optional.of("yes");
 
-    /** Debian's ssh says so with {@code BatchMode}, and would notice a loss after 15 minutes. */
+    /**
+     * Debian's default {@code ServerAliveInterval} with {@code BatchMode}, which would take 15
+     * minutes to detect a lost connection.
+     */
     private static final int BATCH_INTERVAL = 300;
 
     /**
-     * Characters that ssh refuses in names since 9.6, because a {@code ProxyCommand} is read by a
+     * Characters that ssh 9.6 and later rejects in names, because {@code ProxyCommand} runs in a
      * shell.
      */
     private static final Pattern UNSAFE = Pattern.compile("['`\"$\\\\;&<>|(){}\\s]");
@@ -32,15 +35,15 @@ final class SshConfigOutputParser {
 
     private final String alias;
     private final Map<String, List<String>> lines = new HashMap<>();
-    private final LocalUserAndHost here;
+    private final LocalUserAndHost local;
 
     /**
-     * @param alias what ssh was asked for
-     * @param here what stands behind {@code ~}, {@code %u} and {@code $NAME}
+     * @param alias the host name passed to ssh
+     * @param local supplies {@code ~}, {@code %u} and {@code $NAME}
      */
-    SshConfigOutputParser(String alias, String text, LocalUserAndHost here) {
+    SshConfigOutputParser(String alias, String text, LocalUserAndHost local) {
         this.alias = alias;
-        this.here = here;
+        this.local = local;
         for (String line : text.split("\n", -1)) {
             int space = line.indexOf(' ');
             if (space > 0) {
@@ -53,15 +56,15 @@ final class SshConfigOutputParser {
     }
 
     SshSettings settings() {
-        // The address may have the user in it. If ssh was asked, it has taken both apart.
+        // The alias may be user@host. If ssh was run, it has already split the two.
         int at = alias.lastIndexOf('@');
         String address = first("hostname").orElse(alias.substring(at + 1));
         int port = number("port", 22);
-        String user = first("user").orElse(at < 1 ? here.user() : alias.substring(0, at));
+        String user = first("user").orElse(at < 1 ? local.user() : alias.substring(0, at));
         Optional<String> keyAlias = named("hostkeyalias");
         SshConfigTokens direct =
                 new SshConfigTokens(
-                        here, alias, address, port, user, keyAlias, connectionHash(), "");
+                        local, alias, address, port, user, keyAlias, connectionHash(), "");
         Optional<List<JumpHost>> named =
                 named("proxyjump").map(direct::command).flatMap(JumpHost::chain);
         SshConfigTokens tokens =
@@ -78,9 +81,9 @@ final class SshConfigOutputParser {
                         tokens));
         Optional<String> command = named("proxycommand");
         List<JumpHost> jumps =
-                named.or(() -> command.flatMap(c -> JumpHost.ofCommand(c, here)).map(List::of))
+                named.or(() -> command.flatMap(c -> JumpHost.ofCommand(c, local)).map(List::of))
                         .orElse(List.of());
-        Optional<String> notFollowed =
+        Optional<String> unsupportedRoute =
                 named("proxyjump")
                         .filter(j -> named.isEmpty())
                         .map(j -> "ProxyJump " + j)
@@ -90,7 +93,8 @@ final class SshConfigOutputParser {
                         .or(() ->
                                 command.filter(c -> UNSAFE.matcher(names(c, address, user)).find())
                                         .map(c ->
-                                                c + ", for a name that a shell would take apart"));
+                                                c
+                                                        + ", with shell metacharacters in the host or user name"));
         int alive = number("serveraliveinterval", 0);
         alive = alive == BATCH_INTERVAL && first("batchmode").equals(YES) ? 0 : alive;
         return new SshSettings(
@@ -111,15 +115,18 @@ final class SshConfigOutputParser {
                 keyAlias,
                 jumps,
                 command.filter(c -> jumps.isEmpty()).map(tokens::command),
-                notFollowed,
+                unsupportedRoute,
                 named("knownhostscommand").map(c -> new KnownHostsCommand(c, tokens)),
                 named("revokedhostkeys").map(f -> Path.of(tokens.fill(f))),
-                seconds("connecttimeout", CONNECT),
-                alive == 0 ? ALIVE : Duration.ofSeconds(alive),
+                seconds("connecttimeout", DEFAULT_CONNECT_TIMEOUT),
+                alive == 0 ? DEFAULT_ALIVE_INTERVAL : Duration.ofSeconds(alive),
                 alive == 0 ? ALIVE_COUNT : Math.max(1, number("serveralivecountmax", ALIVE_COUNT)));
     }
 
-    /** Those that a command gets; a user of a Windows domain has a backslash in the name. */
+    /**
+     * Concatenates the names that reach the command. The user is included only for {@code %r},
+     * because Windows domain users contain a backslash.
+     */
     private String names(String command, String address, String user) {
         return alias + address + (command.contains("%r") ? user : "");
     }
@@ -135,10 +142,7 @@ final class SshConfigOutputParser {
                 first("bindinterface"));
     }
 
-    /**
-     * The hash of the connection, from the path that was asked for with {@link
-     * SshConfigQuery#HASH}.
-     */
+    /** Extracts the connection hash from the path requested with {@link SshConfigQuery#HASH}. */
     private Optional<String> connectionHash() {
         return first("controlpath")
                 .filter(p -> p.matches("/[0-9a-f]{40}"))
@@ -156,17 +160,17 @@ final class SshConfigOutputParser {
         return first(name).filter(v -> !v.equals("none"));
     }
 
-    private int number(String name, int otherwise) {
+    private int number(String name, int fallback) {
         try {
-            return first(name).map(Integer::parseInt).orElse(otherwise);
+            return first(name).map(Integer::parseInt).orElse(fallback);
         } catch (NumberFormatException e) {
-            return otherwise;
+            return fallback;
         }
     }
 
-    private Duration seconds(String name, Duration otherwise) {
+    private Duration seconds(String name, Duration fallback) {
         int seconds = number(name, 0);
-        return seconds > 0 ? Duration.ofSeconds(seconds) : otherwise;
+        return seconds > 0 ? Duration.ofSeconds(seconds) : fallback;
     }
 
     /** {@code -G} prints yes and no as true and false. */
@@ -183,21 +187,21 @@ final class SshConfigOutputParser {
     }
 
     private Optional<Path> agent(SshConfigTokens tokens) {
-        String said = first("identityagent").orElse("SSH_AUTH_SOCK");
-        if (said.equals("none")) {
+        String value = first("identityagent").orElse("SSH_AUTH_SOCK");
+        if (value.equals("none")) {
             return Optional.empty();
         }
         Optional<String> path =
-                said.equals("SSH_AUTH_SOCK")
-                        ? here.variable("SSH_AUTH_SOCK")
-                        : said.matches("\\$[A-Za-z_][A-Za-z_0-9]*")
-                                ? here.variable(said.substring(1))
-                                : Optional.of(tokens.fill(said));
+                value.equals("SSH_AUTH_SOCK")
+                        ? local.variable("SSH_AUTH_SOCK")
+                        : value.matches("\\$[A-Za-z_][A-Za-z_0-9]*")
+                                ? local.variable(value.substring(1))
+                                : Optional.of(tokens.fill(value));
         return path.filter(p -> !p.isEmpty()).map(Path::of);
     }
 
-    private List<Path> each(String name, List<String> otherwise, SshConfigTokens tokens) {
-        return lines.getOrDefault(name, otherwise).stream()
+    private List<Path> each(String name, List<String> fallback, SshConfigTokens tokens) {
+        return lines.getOrDefault(name, fallback).stream()
                 .filter(v -> !v.equals("none"))
                 .map(v -> Path.of(tokens.fill(v)))
                 .distinct()
@@ -205,11 +209,11 @@ final class SshConfigOutputParser {
     }
 
     /**
-     * Several files on one line. A path with a space is printed without quotes, so the longest that
-     * is a file wins.
+     * Splits a line that lists several files. Paths with spaces are printed unquoted, so the
+     * longest match that is an existing file wins.
      */
-    private List<Path> files(String name, String otherwise, SshConfigTokens tokens) {
-        String[] words = first(name).orElse(otherwise).split(" ", -1);
+    private List<Path> files(String name, String fallback, SshConfigTokens tokens) {
+        String[] words = first(name).orElse(fallback).split(" ", -1);
         List<Path> files = new ArrayList<>();
         for (int from = 0; from < words.length; ) {
             int end = from + 1;

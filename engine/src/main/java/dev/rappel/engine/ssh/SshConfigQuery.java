@@ -17,22 +17,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Asks OpenSSH itself what its configuration says of a host, once for each question, because
- * nothing else reads {@code Match} and {@code Include} as it does. Without an OpenSSH client, and
- * where there is no configuration to be read, its defaults hold. Safe for many threads.
+ * Resolves a host's ssh configuration by running {@code ssh -G}, because only OpenSSH interprets
+ * {@code Match} and {@code Include} exactly. Results are cached. OpenSSH's defaults apply if ssh is
+ * not installed or there is no configuration. Thread-safe.
  */
 final class SshConfigQuery {
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final List<String> HARMLESS =
             List.of("sendenv", "hashknownhosts", "gssapiauthentication");
 
     /**
-     * Makes ssh tell what {@code %C} stands for. This is the one option whose tokens {@code -G}
-     * fills, and nothing here has another use for it.
+     * Makes ssh print the value of {@code %C}. {@code -G} expands tokens only in this option, which
+     * is otherwise unused here.
      */
     static final String HASH = "ControlPath=/%C";
 
-    /** Options of ssh by what they stand for in its configuration. */
+    /** Maps ssh's command-line flags to configuration keywords. */
     private static final Map<String, String> OPTIONS =
             Map.of(
                     "-o", "",
@@ -42,7 +42,7 @@ final class SshConfigQuery {
                     "-p", "port ",
                     "-b", "bindaddress ");
 
-    /** A question; equal ones have the same answer. */
+    /** The inputs of a query; also the cache key. */
     record Question(
             String address,
             OptionalInt port,
@@ -54,52 +54,52 @@ final class SshConfigQuery {
         }
     }
 
-    private final LocalUserAndHost here;
-    private final Path systemFolder;
-    private final ConcurrentHashMap<Question, SshSettings> answers = new ConcurrentHashMap<>();
+    private final LocalUserAndHost local;
+    private final Path systemDirectory;
+    private final ConcurrentHashMap<Question, SshSettings> cache = new ConcurrentHashMap<>();
     private volatile boolean unread;
 
-    SshConfigQuery(LocalUserAndHost here, Path systemFolder) {
-        this.here = here;
-        this.systemFolder = systemFolder;
+    SshConfigQuery(LocalUserAndHost local, Path systemDirectory) {
+        this.local = local;
+        this.systemDirectory = systemDirectory;
     }
 
     SshSettings read(Question question) throws Failure, InterruptedException {
-        SshSettings known = answers.get(question);
+        SshSettings known = cache.get(question);
         if (known != null) {
             return known;
         }
-        Optional<String> said = Optional.empty();
+        Optional<String> output = Optional.empty();
         if (configured() || !question.arguments.isEmpty()) {
-            said = ask(question);
-            unread |= said.isEmpty() && (configured() || question.arguments.contains("-F"));
+            output = runSsh(question);
+            unread |= output.isEmpty() && (configured() || question.arguments.contains("-F"));
         }
         SshSettings settings =
                 new SshConfigOutputParser(
-                                question.address, said.orElseGet(() -> own(question)), here)
+                                question.address, output.orElseGet(() -> own(question)), local)
                         .settings();
-        answers.put(question, settings);
+        cache.put(question, settings);
         return settings;
     }
 
-    /** Whether there is a configuration, but no OpenSSH client that could read it. */
+    /** Whether a configuration exists but could not be read because ssh is not installed. */
     boolean leftUnread() {
         return unread;
     }
 
-    /** The settings that differ from the defaults under an empty configuration. */
+    /** Renders the query's own settings in {@code ssh -G} format, for use without ssh. */
     static String own(Question question) {
         StringBuilder text = new StringBuilder();
         question.port.ifPresent(p -> text.append("port ").append(p).append('\n'));
         question.user.ifPresent(u -> text.append("user ").append(u).append('\n'));
         question.keyFile.ifPresent(k -> text.append("identityfile ").append(k).append('\n'));
-        List<String> words = question.arguments;
-        for (int i = 0; i < words.size(); i++) {
-            String letter = words.get(i).substring(0, Math.min(2, words.get(i).length()));
+        List<String> command = question.arguments;
+        for (int i = 0; i < command.size(); i++) {
+            String letter = command.get(i).substring(0, Math.min(2, command.get(i).length()));
             String option = OPTIONS.get(letter);
             if (option != null) {
-                boolean apart = words.get(i).equals(letter) && i + 1 < words.size();
-                String value = apart ? words.get(++i) : words.get(i).substring(2);
+                boolean apart = command.get(i).equals(letter) && i + 1 < command.size();
+                String value = apart ? command.get(++i) : command.get(i).substring(2);
                 text.append(option.isEmpty() ? value.replaceFirst("[ =]+", " ") : option + value)
                         .append('\n');
             }
@@ -107,12 +107,12 @@ final class SshConfigQuery {
         return text.toString();
     }
 
-    /** Whether there is any configuration that could say something of a host. */
+    /** Whether any ssh configuration exists that could affect a host. */
     private boolean configured() {
-        if (Files.exists(here.home().resolve(".ssh/config"))) {
+        if (Files.exists(local.home().resolve(".ssh/config"))) {
             return true;
         }
-        Path more = systemFolder.resolve("ssh_config.d");
+        Path more = systemDirectory.resolve("ssh_config.d");
         try (Stream<Path> files = Files.isDirectory(more) ? Files.list(more) : Stream.empty()) {
             if (files.anyMatch(f -> f.toString().endsWith(".conf"))) {
                 return true;
@@ -120,7 +120,7 @@ final class SshConfigQuery {
         } catch (IOException e) {
             return true;
         }
-        Path system = systemFolder.resolve("ssh_config");
+        Path system = systemDirectory.resolve("ssh_config");
         try {
             return Files.exists(system)
                     && Files.readAllLines(system, StandardCharsets.ISO_8859_1).stream()
@@ -130,7 +130,7 @@ final class SshConfigQuery {
                             .anyMatch(w ->
                                     !HARMLESS.contains(w[0])
                                             && !Arrays.equals(w, new String[] {"host", "*"})
-                                            // Looked at above.
+                                            // Already checked above.
                                             && !Arrays.equals(
                                                     w,
                                                     new String[] {
@@ -141,21 +141,22 @@ final class SshConfigQuery {
         }
     }
 
-    /** Empty when there is no ssh on this machine. */
-    private Optional<String> ask(Question question) throws Failure, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("ssh", "-G"));
-        words.addAll(question.arguments);
-        question.port.ifPresent(p -> words.addAll(List.of("-p", Integer.toString(p))));
-        // Newer ones refuse a backslash or a dollar after -l, which users of a Windows domain have.
-        question.user.ifPresent(u -> words.addAll(List.of("-o", "User=\"" + u + "\"")));
-        question.keyFile.ifPresent(k -> words.addAll(List.of("-i", here.withHome(k))));
-        words.addAll(List.of("--", question.address));
-        List<String> asked = new ArrayList<>(words);
-        asked.addAll(2, List.of("-o", HASH));
+    /** Runs {@code ssh -G}; returns empty if ssh is not installed. */
+    private Optional<String> runSsh(Question question) throws Failure, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("ssh", "-G"));
+        command.addAll(question.arguments);
+        question.port.ifPresent(p -> command.addAll(List.of("-p", Integer.toString(p))));
+        // Recent versions reject a backslash or dollar sign after -l, and Windows domain users
+        // contain them.
+        question.user.ifPresent(u -> command.addAll(List.of("-o", "User=\"" + u + "\"")));
+        question.keyFile.ifPresent(k -> command.addAll(List.of("-i", local.withHome(k))));
+        command.addAll(List.of("--", question.address));
+        List<String> withHash = new ArrayList<>(command);
+        withHash.addAll(2, List.of("-o", HASH));
         Process process;
         try {
             process =
-                    new ProcessBuilder(asked)
+                    new ProcessBuilder(withHash)
                             .redirectInput(
                                     ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                             .start();
@@ -163,20 +164,22 @@ final class SshConfigQuery {
             return Optional.empty();
         }
         try {
-            // A few lines of errors fit into the pipe; reading both ends it for good.
+            // Drain both pipes so that ssh cannot block on either.
             var out = read(process.getInputStream());
             var err = read(process.getErrorStream());
-            if (!process.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw unusable(question, words)
-                        .why("it did not end within " + DEADLINE.toSeconds() + " s")
-                        .help("look for a \"Match exec\" in the ssh configuration");
+            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw unusable(question, command)
+                        .why("ssh -G did not finish within " + TIMEOUT.toSeconds() + " s")
+                        .help("check for a slow \"Match exec\" in the ssh configuration");
             }
             String text = out.join();
             if (process.exitValue() != 0) {
                 List<String> lines = err.join().lines().filter(l -> !l.isBlank()).toList();
-                throw unusable(question, words)
+                throw unusable(question, command)
                         .why(reason(lines).orElse("exit status " + process.exitValue()))
-                        .help("fix it until this works: " + String.join(" ", words))
+                        .help(
+                                "fix the configuration until this command succeeds: "
+                                        + String.join(" ", command))
                         .evidence(lines);
             }
             return Optional.of(text);
@@ -186,7 +189,8 @@ final class SshConfigQuery {
     }
 
     /**
-     * The line that ended it: warnings come before, and only how many mistakes there were behind.
+     * Picks the fatal error from ssh's stderr: warnings precede it, and only an error count follows
+     * it.
      */
     static Optional<String> reason(List<String> lines) {
         return lines.stream()
@@ -210,10 +214,10 @@ final class SshConfigQuery {
         return text;
     }
 
-    private static Failure unusable(Question question, List<String> words) {
+    private static Failure unusable(Question question, List<String> command) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "the ssh configuration for " + question.address + " cannot be read")
-                .evidence(List.of(String.join(" ", words)));
+                .evidence(List.of(String.join(" ", command)));
     }
 }

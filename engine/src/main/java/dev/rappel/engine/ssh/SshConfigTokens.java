@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fills {@code %h} and its like, {@code ~} and {@code ${NAME}} as ssh does (ssh_config(5),
- * "Tokens").
+ * Expands tokens such as {@code %h}, as well as {@code ~} and {@code ${NAME}}, as ssh does
+ * (ssh_config(5), "Tokens").
  *
- * @param hash what {@code %C} stands for, by ssh's own words: its versions hash different things
- * @param jump the last host of {@code ProxyJump}; empty without one
+ * @param hash the value of {@code %C} as reported by ssh, because its inputs vary between versions
+ * @param jump the last {@code ProxyJump} host; empty if there is none
  */
 record SshConfigTokens(
         LocalUserAndHost here,
@@ -23,18 +23,18 @@ record SshConfigTokens(
         String jump) {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
 
-    /** The same for a host that is reached through another one. */
+    /** Returns a copy with the given jump host. */
     SshConfigTokens through(String last) {
         return new SshConfigTokens(here, alias, address, port, user, hostKeyAlias, hash, last);
     }
 
-    /** Fills in a path, or a word of a command that no shell reads. */
+    /** Expands a path, or an argument of a command that runs without a shell. */
     String fill(String text) {
         return fill(text, Map.of());
     }
 
     /**
-     * @param more what other tokens stand for
+     * @param more values of additional tokens
      */
     String fill(String text, Map<Character, String> more) {
         String filled = replace(here.withHome(text), more);
@@ -43,7 +43,7 @@ record SshConfigTokens(
                 Matcher.quoteReplacement(here.variable(found.group(1)).orElse(found.group())));
     }
 
-    /** Fills in a command for a shell, which does the rest. */
+    /** Expands only {@code %} tokens, for a command whose shell expands the rest. */
     String command(String text) {
         return replace(text, Map.of());
     }

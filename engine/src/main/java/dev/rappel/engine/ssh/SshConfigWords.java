@@ -3,11 +3,11 @@ package dev.rappel.engine.ssh;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The words of a command line in ssh's configuration: apart at spaces, but for those in quotes. */
+/** Splits a command from the ssh configuration into arguments at unquoted whitespace. */
 final class SshConfigWords {
     private SshConfigWords() {}
 
-    /** Empty where a quote is left open. */
+    /** Returns an empty list if a quote is unterminated. */
     static List<String> of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

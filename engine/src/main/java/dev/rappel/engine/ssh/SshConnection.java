@@ -14,33 +14,34 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to a host, logged in. Safe for many threads. */
+/** An authenticated SSH connection to a host. Thread-safe. */
 final class SshConnection implements AutoCloseable {
-    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A megabyte on its way keeps 50 MB/s busy then. */
-    private static final Duration NEAR = Duration.ofMillis(20);
+    /** The highest round-trip time at which 1 MB in flight sustains 50 MB/s. */
+    private static final Duration LOW_LATENCY = Duration.ofMillis(20);
 
     private final SshTarget target;
     private final String user;
     private final SSHClient client;
     private final Optional<SshConnection> via;
     private final Optional<DirectConnection> tunnel;
-    private final boolean doubtful;
-    private final String byHand;
+    private final boolean hostKeyChanged;
+    private final String sshCommand;
     private final List<SshConnection> more = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Another another;
+    private volatile @Nullable Another opener;
 
-    /** Makes one more connection to the same host. */
+    /** Opens an additional connection to the same host. */
     interface Another {
         SshConnection make() throws Failure, InterruptedException;
     }
 
     /**
-     * @param via the connection to the jump host through which it goes
-     * @param tunnel the channel there
-     * @param doubtful whether the host's key is not the known one, and the user wants to go on
-     * @param byHand the command that leads there with OpenSSH
+     * @param via the connection to the jump host, if any
+     * @param tunnel the channel through the jump host
+     * @param hostKeyChanged whether the host key has changed and the configuration allows
+     *     connecting anyway
+     * @param sshCommand the equivalent OpenSSH command
      */
     SshConnection(
             SshTarget target,
@@ -48,32 +49,32 @@ final class SshConnection implements AutoCloseable {
             SSHClient client,
             Optional<SshConnection> via,
             Optional<DirectConnection> tunnel,
-            boolean doubtful,
-            String byHand) {
+            boolean hostKeyChanged,
+            String sshCommand) {
         this.target = target;
         this.user = user;
         this.client = client;
         this.via = via;
         this.tunnel = tunnel;
-        this.doubtful = doubtful;
-        this.byHand = byHand;
+        this.hostKeyChanged = hostKeyChanged;
+        this.sshCommand = sshCommand;
     }
 
-    /** Whether it may be somebody else's host: then it gets no password. */
+    /** Whether the host key has changed, in which case no password may be sent. */
     boolean isDoubtful() {
-        return doubtful;
+        return hostKeyChanged;
     }
 
-    /** The command with which a person gets there, for advice. */
+    /** Returns the equivalent OpenSSH command, for help messages. */
     String byHand() {
-        return byHand;
+        return sshCommand;
     }
 
     SshTarget target() {
         return target;
     }
 
-    /** The user that is logged in. */
+    /** Returns the login user. */
     String user() {
         return user;
     }
@@ -82,17 +83,17 @@ final class SshConnection implements AutoCloseable {
         return client;
     }
 
-    /** Allows more connections to this host: see {@link #session}. */
-    void growsBy(Another another) {
-        this.another = another;
+    /** Enables additional connections to this host; see {@link #session}. */
+    void growsBy(Another opener) {
+        this.opener = opener;
     }
 
     /**
-     * A new session. A host may allow few on one connection ({@code MaxSessions}; hardening guides
-     * advise two), so that there must be others beside it; they live and end with this one.
+     * Opens a session. A host may allow few per connection ({@code MaxSessions}; hardening guides
+     * recommend two), so additional connections may be needed. They are closed with this one.
      *
-     * @param grow whether another connection may be made for it
-     * @throws OpenFailException when there is no room for it now
+     * @param grow whether an additional connection may be opened
+     * @throws OpenFailException if no session is currently available
      */
     Session session(boolean grow) throws IOException, InterruptedException {
         OpenFailException full;
@@ -108,12 +109,12 @@ final class SshConnection implements AutoCloseable {
                 full = e;
             }
         }
-        Another maker = another;
-        if (!grow || maker == null) {
+        Another factory = opener;
+        if (!grow || factory == null) {
             throw full;
         }
         try {
-            SshConnection next = maker.make();
+            SshConnection next = factory.make();
             more.add(next);
             return next.client.startSession();
         } catch (Failure refused) {
@@ -121,7 +122,7 @@ final class SshConnection implements AutoCloseable {
         }
     }
 
-    /** Whether anything can still be sent; false soon after the other side is gone. */
+    /** Whether the connection is usable. Becomes false shortly after the peer disappears. */
     boolean isAlive() {
         return client.isConnected()
                 && client.isAuthenticated()
@@ -129,49 +130,49 @@ final class SshConnection implements AutoCloseable {
     }
 
     /**
-     * The first host on the way here, this one included, that answers no more. To be asked where
-     * something has failed, as it takes some seconds then.
+     * Returns the first unresponsive host on the route, including this one. Call it only after a
+     * failure, because it can take several seconds.
      */
     Optional<SshConnection> silent() throws InterruptedException {
         Optional<SshConnection> before = via.isPresent() ? via.get().silent() : Optional.empty();
-        return before.isPresent() || answers() ? before : Optional.of(this);
+        return before.isPresent() || responds() ? before : Optional.of(this);
     }
 
-    /** Whether an answer comes from there soon. */
+    /** Whether the round-trip time is low. */
     boolean isNear() throws InterruptedException {
         long began = System.nanoTime();
-        return answers() && System.nanoTime() - began < NEAR.toNanos();
+        return responds() && System.nanoTime() - began < LOW_LATENCY.toNanos();
     }
 
-    private boolean answers() throws InterruptedException {
+    private boolean responds() throws InterruptedException {
         try {
             return client.getConnection()
                             .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
-                            .tryRetrieve(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+                            .tryRetrieve(PING_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     != null;
         } catch (SSHException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            // That it does not know such a request is an answer too.
+            // Rejecting the request also counts as a response.
             return client.isConnected();
         }
     }
 
-    /** Ends it at once, with all that runs over it. */
+    /** Closes the connection and all its channels immediately. */
     @Override
     public void close() {
         more.forEach(SshConnection::close);
         try {
             client.disconnect();
         } catch (IOException e) {
-            // It is gone already, which is what was wanted.
+            // Already closed.
         }
         if (tunnel.isPresent()) {
             try {
                 tunnel.get().close();
             } catch (IOException e) {
-                // The jump host is gone too.
+                // The connection to the jump host is already closed.
             }
         }
     }

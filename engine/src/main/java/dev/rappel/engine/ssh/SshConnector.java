@@ -16,29 +16,29 @@ import net.schmizz.sshj.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the connections of a run, with one configuration, one reading of each key and of each
- * {@code known_hosts}, and one connection to each jump host, which all that go through it share.
+ * Opens the connections of a run. They share one configuration, the loaded keys and {@code
+ * known_hosts} files, and one connection per jump host.
  */
 final class SshConnector implements ConnectionFactory, AutoCloseable {
-    /** A server counts failed logins, six by default; one is left for a password. */
-    private static final int KEYS_AT_ONCE = 5;
+    /** sshd allows six authentication attempts by default; one is reserved for a password. */
+    private static final int MAX_KEYS_PER_CONNECTION = 5;
 
     /**
-     * Each connection that ends without a login earns a penalty of 5 s, and from 15 s on a host
-     * lets nobody in from here (PerSourcePenalties, OpenSSH 9.8 and later).
+     * Each unauthenticated connection incurs a 5 s penalty, and at 15 s the host blocks this client
+     * (PerSourcePenalties, OpenSSH 9.8 and later).
      */
-    private static final int LOGINS = 3;
+    private static final int MAX_LOGIN_ATTEMPTS = 3;
 
-    private static final Duration FAILED_FOR = Duration.ofSeconds(5);
+    private static final Duration FAILURE_CACHE_TTL = Duration.ofSeconds(5);
 
     private final Config config = SshAlgorithms.offered();
-    private final LocalUserAndHost here;
+    private final LocalUserAndHost local;
     private final SshConfigQuery reader;
     private final PrivateKeyFiles keys;
     private final ConcurrentHashMap<List<Path>, KnownHosts> known = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Jump> jumps = new ConcurrentHashMap<>();
 
-    /** A jump host that is connected to, or that could not be a moment ago. */
+    /** The shared connection to a jump host, or its most recent failure. */
     private static final class Jump {
         private final ReentrantLock lock = new ReentrantLock();
         private @Nullable SshConnection connection;
@@ -51,10 +51,10 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
         this(passphrases, LocalUserAndHost.ofThisProcess(), Path.of("/etc/ssh"));
     }
 
-    SshConnector(KeyPassphraseSource passphrases, LocalUserAndHost here, Path systemFolder) {
+    SshConnector(KeyPassphraseSource passphrases, LocalUserAndHost local, Path systemDirectory) {
 
-        this.here = here;
-        this.reader = new SshConfigQuery(here, systemFolder);
+        this.local = local;
+        this.reader = new SshConfigQuery(local, systemDirectory);
         this.keys = new PrivateKeyFiles(config, passphrases);
     }
 
@@ -78,7 +78,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                                     + target.name()
                                     + ": \""
                                     + target.address()
-                                    + "\" is no address")
+                                    + "\" is not a valid address")
                     .reason(SshReason.CONFIGURATION)
                     .help("set ansible_host");
         }
@@ -94,7 +94,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
     private Route route(SshTarget target, SshSettings settings, long end)
             throws Failure, InterruptedException {
         if (settings.notFollowed().isPresent()) {
-            throw unreachable(target, settings, Optional.empty())
+            throw explainer(target, settings, Optional.empty())
                     .notFollowed(settings.notFollowed().get());
         }
         if (settings.jumps().isEmpty()) {
@@ -105,31 +105,29 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
     }
 
     /**
-     * The way over the last host of a chain.
+     * Returns the route through the last host of a jump chain.
      *
-     * @param next the host behind it
+     * @param next the settings of the host behind it
      */
     private Route through(
             SshTarget target,
             SshSettings next,
             List<JumpHost> chain,
             List<String> arguments,
-            Set<String> on,
+            Set<String> visited,
             long end)
             throws Failure, InterruptedException {
         JumpHost last = chain.get(chain.size() - 1);
-        if (!on.add(last.host() + ":" + last.port()) || on.size() > 8) {
+        if (!visited.add(last.host() + ":" + last.port()) || visited.size() > 8) {
             throw Failure.of(
                             Failure.Kind.UNREACHABLE,
-                            "cannot connect to "
-                                    + target.name()
-                                    + ": its jump hosts go round in a circle")
+                            "cannot connect to " + target.name() + ": its jump hosts form a loop")
                     .reason(SshReason.CONFIGURATION)
-                    .why(String.join(" -> ", on) + " -> " + last.host())
-                    .help("look for ProxyJump in the ssh configuration");
+                    .why(String.join(" -> ", visited) + " -> " + last.host())
+                    .help("check ProxyJump in the ssh configuration");
         }
-        List<String> words = new ArrayList<>(sameFile(arguments));
-        words.addAll(last.arguments());
+        List<String> hopArguments = new ArrayList<>(configFileArguments(arguments));
+        hopArguments.addAll(last.arguments());
         SshTarget hop =
                 new SshTarget(
                         last.host(),
@@ -139,7 +137,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        words,
+                        hopArguments,
                         target.timeout());
         List<JumpHost> before = chain.subList(0, chain.size() - 1);
         SshSettings settings;
@@ -147,10 +145,10 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
             settings = settings(hop);
             if (before.isEmpty()) {
                 if (settings.notFollowed().isPresent()) {
-                    throw unreachable(hop, settings, Optional.empty())
+                    throw explainer(hop, settings, Optional.empty())
                             .notFollowed(settings.notFollowed().get());
                 }
-                // Under "Host *" a jump host would be told to go through itself.
+                // A ProxyJump under "Host *" would route the jump host through itself.
                 List<JumpHost> own =
                         settings.jumps().stream().noneMatch(j -> j.host().equals(last.host()))
                                 ? settings.jumps()
@@ -164,8 +162,8 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
         Route route =
                 before.isEmpty()
                         ? Route.of(settings)
-                        : through(target, settings, before, arguments, on, end);
-        StringBuilder key = new StringBuilder(String.join(" ", words));
+                        : through(target, settings, before, arguments, visited, end);
+        StringBuilder key = new StringBuilder(String.join(" ", hopArguments));
         for (JumpHost jump : before) {
             key.append('|').append(jump.key());
         }
@@ -177,8 +175,8 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
         }
     }
 
-    /** The arguments that ssh passes on to each hop: the configuration file, and no others. */
-    private static List<String> sameFile(List<String> arguments) {
+    /** Returns the arguments that ssh passes on to each hop: only the configuration file. */
+    private static List<String> configFileArguments(List<String> arguments) {
         List<String> kept = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
@@ -209,14 +207,15 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
             if (connection != null && connection.isAlive()) {
                 return Route.through(connection);
             }
-            ControlMasterConnection users = ControlMasterConnection.to(hop);
-            // Each login that it refuses counts there, and tools like fail2ban lock us out.
-            if (jump.refusesUs && users.isOpen()) {
-                return Route.by(users.leadTo(next));
+            ControlMasterConnection controlMaster = ControlMasterConnection.to(hop);
+            // Avoid another failed login, which tools like fail2ban count toward a ban.
+            if (jump.refusesUs && controlMaster.isOpen()) {
+                return Route.by(controlMaster.leadTo(next));
             }
             Failure failure = jump.failure;
-            // Hundreds of hosts behind a dead jump host shall not each wait for it again.
-            if (failure != null && System.nanoTime() - jump.failedAt < FAILED_FOR.toNanos()) {
+            // Fail fast, so that hundreds of hosts behind a dead jump host do not each time out.
+            if (failure != null
+                    && System.nanoTime() - jump.failedAt < FAILURE_CACHE_TTL.toNanos()) {
                 throw failure;
             }
             try {
@@ -225,9 +224,9 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                 jump.failure = null;
                 return Route.through(connection);
             } catch (Failure e) {
-                jump.refusesUs = users.isOpen();
+                jump.refusesUs = controlMaster.isOpen();
                 if (jump.refusesUs) {
-                    return Route.by(users.leadTo(next));
+                    return Route.by(controlMaster.leadTo(next));
                 }
                 jump.failure = e;
                 jump.failedAt = System.nanoTime();
@@ -238,7 +237,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
         }
     }
 
-    private static ConnectFailureExplainer unreachable(
+    private static ConnectFailureExplainer explainer(
             SshTarget target, SshSettings settings, Optional<SshConnection> via) {
         return new ConnectFailureExplainer(
                 target.name(), settings, via.map(w -> w.target().name()), target.arguments());
@@ -246,10 +245,11 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
 
     private SshConnection logIn(SshTarget target, SshSettings settings, Route route, long until)
             throws Failure, InterruptedException {
-        ConnectFailureExplainer unreachable = unreachable(target, settings, route.jump());
-        Optional<String> given = target.keyFile().map(here::withHome);
-        // Somebody may be typing a passphrase, for this host or for another one with the same key:
-        // that time does not count.
+        ConnectFailureExplainer explainer = explainer(target, settings, route.jump());
+        Optional<String> given = target.keyFile().map(local::withHome);
+        // Time spent waiting for a passphrase, for this host or another with the same key, does not
+        // count
+        // toward the timeout.
         long asked = System.nanoTime();
         Keyring ring = Keyring.of(settings, keys, given);
         if (ring.offered().isEmpty() && !ring.locked().isEmpty()) {
@@ -259,22 +259,25 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
         List<String> tried = new ArrayList<>();
         Set<PublicKeyBlob> refused = new HashSet<>();
         for (int login = 1; ; login++) {
-            // Once: accounts are locked for wrong ones.
+            // Try the password only once, because failures can lock the account.
             Optional<Value.Secret> password =
                     target.password()
                             .filter(_ -> !tried.contains(ConnectFailureExplainer.PASSWORD));
-            List<LoginKey> open =
+            List<LoginKey> untried =
                     ring.offered().stream().filter(c -> !refused.contains(c.shown())).toList();
-            boolean last = login == LOGINS;
-            // Many keys shall not keep the password from its turn.
-            int most = last && password.isPresent() ? 0 : Math.min(KEYS_AT_ONCE, open.size());
+            boolean last = login == MAX_LOGIN_ATTEMPTS;
+            // Reserve the last attempt for the password, however many keys remain.
+            int keyCount =
+                    last && password.isPresent()
+                            ? 0
+                            : Math.min(MAX_KEYS_PER_CONNECTION, untried.size());
             Duration left = Duration.ofNanos(Math.max(end - System.nanoTime(), 1_000_000_000L));
             ConnectAttempt attempt =
                     new ConnectAttempt(
-                            target, settings, route, config, here, known(settings), unreachable);
+                            target, settings, route, config, local, known(settings), explainer);
             Optional<SshConnection> connection;
             try {
-                connection = attempt.run(open.subList(0, most), password, left);
+                connection = attempt.run(untried.subList(0, keyCount), password, left);
             } catch (Failure e) {
                 Optional<SshConnection> silent =
                         route.jump().isPresent() ? route.jump().get().silent() : Optional.empty();
@@ -285,11 +288,11 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
             if (connection.isPresent()) {
                 return connection.get();
             }
-            SshLogin said = attempt.login();
-            tried.addAll(said.tried());
-            open.subList(0, said.keys()).forEach(c -> refused.add(c.shown()));
-            int more = said.takesKeys() ? open.size() - said.keys() : 0;
-            if (said.takesKeys() && more == 0 && !last) {
+            SshLogin result = attempt.login();
+            tried.addAll(result.tried());
+            untried.subList(0, result.keys()).forEach(c -> refused.add(c.shown()));
+            int more = result.takesKeys() ? untried.size() - result.keys() : 0;
+            if (result.takesKeys() && more == 0 && !last) {
                 int locked = ring.locked().size();
                 asked = System.nanoTime();
                 ring = unlock(ring, settings, given);
@@ -301,7 +304,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                 if (withheld.isPresent()) {
                     throw withheld.get();
                 }
-                throw unreachable.denied(tried, said.allowed(), ring, said.partly(), more);
+                throw explainer.denied(tried, result.allowed(), ring, result.partly(), more);
             }
         }
     }
@@ -315,26 +318,26 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
     }
 
     /**
-     * Read anew for each connection that may add hosts, as the commands of FreeIPA do too, else
-     * once.
+     * Returns a loader for the known host keys. The files are reread for each connection that may
+     * add entries (FreeIPA's proxy command does), and cached otherwise.
      */
     private HostKeyCheck.KnownKeys known(SshSettings settings) {
         boolean fixed =
                 settings.strictness() == SshSettings.Strictness.STRICT
                         && settings.proxyCommand().isEmpty();
-        return shown -> {
+        return presented -> {
             KnownHosts files =
                     fixed
                             ? known.computeIfAbsent(settings.knownHosts(), KnownHosts::read)
                             : KnownHosts.read(settings.knownHosts());
             Optional<KnownHostsCommand> command = settings.knownHostsCommand();
             return command.isPresent()
-                    ? files.and(command.get().ask(settings.knownAs(), shown))
+                    ? files.and(command.get().ask(settings.knownAs(), presented))
                     : files;
         };
     }
 
-    /** Ends the connections to jump hosts, and with them all that go through. */
+    /** Closes the connections to jump hosts, and with them all tunneled connections. */
     @Override
     public void close() {
         for (Jump jump : jumps.values()) {

@@ -12,30 +12,33 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cryptography of SSHJ: Conscrypt's, which is native, for what each connection begins with, and
- * the JDK's for the rest. A command is over before the virtual machine has compiled the JDK's
- * curves: with them fifty connections take a fifth more of the processor.
+ * The JCA provider for SSHJ. It uses Conscrypt's native code for the handshake and the JDK for the
+ * rest. A command finishes before the JIT has compiled the JDK's elliptic curves, with which fifty
+ * connections use 20% more CPU.
  *
- * <p>Where Conscrypt has nothing for a machine, as on a C library that is not glibc, the JDK does
- * all of it. Bouncy Castle is asked for what only it has: its AES is four times as slow as the
+ * <p>Where Conscrypt is unavailable, such as without glibc, the JDK does everything. Bouncy Castle
+ * is used only for algorithms that the others lack, because its AES is four times slower than the
  * JDK's.
  */
 final class SshCryptoProvider extends Provider {
     private static final long serialVersionUID = 1L;
     private static final String NAME = "RappelSsh";
 
-    /** Services of Conscrypt besides signatures. */
-    private static final Set<String> QUICK =
+    /** The services taken from Conscrypt, in addition to signatures. */
+    private static final Set<String> CONSCRYPT_SERVICES =
             Set.of(
                     "KeyPairGenerator X25519",
                     "KeyFactory X25519",
                     "KeyAgreement X25519",
                     "Cipher AES/GCM/NoPadding");
 
-    /** ChaCha20 as OpenSSH has it, with a number of eight bytes; the others know RFC 8439's. */
-    private static final Set<String> RARE = Set.of("Cipher CHACHA", "Mac POLY1305");
+    /**
+     * OpenSSH's ChaCha20 variant with an 8-byte nonce; the other providers only implement RFC 8439.
+     */
+    private static final Set<String> BOUNCY_CASTLE_SERVICES =
+            Set.of("Cipher CHACHA", "Mac POLY1305");
 
-    /** Made when it is first needed, which takes a tenth of a second. */
+    /** Initialized lazily, because that takes 0.1 s. */
     private static final class BouncyCastle {
         static final Provider PROVIDER = new BouncyCastleProvider();
     }
@@ -43,11 +46,11 @@ final class SshCryptoProvider extends Provider {
     private final transient Optional<Provider> conscrypt;
 
     private SshCryptoProvider(Optional<Provider> conscrypt) {
-        super(NAME, "1", "what SSH connections need, from whoever is quickest at it");
+        super(NAME, "1", "delegates each SSH algorithm to the fastest provider");
         this.conscrypt = conscrypt;
     }
 
-    /** Has SSHJ ask here; does nothing the second time. */
+    /** Registers this provider with SSHJ. Idempotent. */
     static synchronized void use() {
         if (Security.getProvider(NAME) == null) {
             SecurityUtils.setRegisterBouncyCastle(false);
@@ -58,18 +61,21 @@ final class SshCryptoProvider extends Provider {
 
     @Override
     public @Nullable Service getService(String type, String algorithm) {
-        String asked = type + " " + algorithm;
-        if (RARE.contains(asked)) {
+        String key = type + " " + algorithm;
+        if (BOUNCY_CASTLE_SERVICES.contains(key)) {
             return BouncyCastle.PROVIDER.getService(type, algorithm);
         }
-        boolean isQuick = type.equals("Signature") || QUICK.contains(asked);
+        boolean isQuick = type.equals("Signature") || CONSCRYPT_SERVICES.contains(key);
         Service quick =
                 isQuick ? conscrypt.map(c -> c.getService(type, algorithm)).orElse(null) : null;
-        return quick == null ? another(type, algorithm) : quick;
+        return quick == null ? fromOtherProviders(type, algorithm) : quick;
     }
 
-    /** SSHJ asks for key factories by the name "ECDSA"; the JDK has them as "EC" only. */
-    private @Nullable Service another(String type, String algorithm) {
+    /**
+     * Looks up a service in the other providers. SSHJ requests the key factory "ECDSA", which the
+     * JDK calls "EC".
+     */
+    private @Nullable Service fromOtherProviders(String type, String algorithm) {
         String name = type.equals("KeyFactory") && algorithm.equals("ECDSA") ? "EC" : algorithm;
         return Arrays.stream(Security.getProviders())
                 .filter(provider -> !provider.getName().equals(NAME))

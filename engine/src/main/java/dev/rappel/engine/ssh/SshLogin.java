@@ -20,16 +20,19 @@ import net.schmizz.sshj.userauth.password.PasswordFinder;
 import net.schmizz.sshj.userauth.password.PasswordUtils;
 
 /**
- * The login over one connection. Offers what the host takes, and no more: each try counts there
- * ({@code MaxAuthTries}), and the last one ends the connection.
+ * Authenticates on one connection. Offers only methods that the host allows, because each attempt
+ * counts toward {@code MaxAuthTries}, at which the host disconnects.
  */
 final class SshLogin {
     private static final String PUBLIC_KEY = "publickey";
 
-    /** The message of sshd before it closes the connection. */
+    /** sshd's disconnect message at {@code MaxAuthTries}. */
     private static final String TOO_MANY = "Too many authentication failures";
 
-    /** The prompts that get the password, as for sshpass, with which Ansible logs in. */
+    /**
+     * The prompts that are answered with the password; the same rule as sshpass, which Ansible
+     * uses.
+     */
     private static final Pattern PROMPT = Pattern.compile(".*assword.*", Pattern.DOTALL);
 
     private final String user;
@@ -53,34 +56,35 @@ final class SshLogin {
         return keys.get();
     }
 
-    /** The methods that the host allows for logging in; empty where it did not say. */
+    /** Returns the authentication methods that the host allows; empty if it has not listed them. */
     Collection<String> allowed() {
         return allowed;
     }
 
-    /** Whether another key may get us in, over another connection. */
+    /** Whether another key could succeed on a new connection. */
     boolean takesKeys() {
         return allowed.isEmpty() || allowed.contains(PUBLIC_KEY);
     }
 
-    /** Whether the host accepted something, but wants more. */
+    /** Whether the host reported partial success and requires another method. */
     boolean partly() {
         return partly;
     }
 
     /**
-     * Tries it.
+     * Tries the credentials in order.
      *
-     * @return whether the host accepts the login
+     * @return whether authentication succeeded
      */
     boolean with(SSHClient client, List<LoginKey> credentials, Optional<Value.Secret> password)
             throws IOException {
-        // Only asks what is allowed. Where there is nothing but keys, the first of them does that.
+        // The "none" method only queries the allowed methods. With keys alone, the first key does
+        // that.
         if ((credentials.isEmpty() || password.isPresent()) && accepted(client, new AuthNone())) {
             return true;
         }
         for (LoginKey key : credentials) {
-            if (!takes(PUBLIC_KEY)) {
+            if (!allows(PUBLIC_KEY)) {
                 break;
             }
             tried.add(key.name());
@@ -89,17 +93,18 @@ final class SshLogin {
                 return true;
             }
         }
-        if (password.isPresent() && (takes("password") || takes("keyboard-interactive"))) {
+        if (password.isPresent() && (allows("password") || allows("keyboard-interactive"))) {
             tried.add(ConnectFailureExplainer.PASSWORD);
-            if (takes("password")) {
+            if (allows("password")) {
                 if (accepted(client, new AuthPassword(finder(password.get())))) {
                     return true;
                 } else if (!partly) {
-                    // The other method asks the same accounts, which are locked for wrong ones.
+                    // keyboard-interactive checks the same account, and a second failure could lock
+                    // it.
                     return false;
                 }
             }
-            return takes("keyboard-interactive")
+            return allows("keyboard-interactive")
                     && accepted(
                             client,
                             new AuthKeyboardInteractive(
@@ -108,8 +113,8 @@ final class SshLogin {
         return false;
     }
 
-    /** Whether the host takes such a proof now; true as long as it has not said what it takes. */
-    private boolean takes(String method) {
+    /** Whether the host currently allows the method; true until it has listed its methods. */
+    private boolean allows(String method) {
         return !ended && (allowed.isEmpty() || allowed.contains(method));
     }
 
@@ -125,10 +130,10 @@ final class SshLogin {
             client.auth(user, method);
             return true;
         } catch (UserAuthException | TransportException e) {
-            boolean over = isOver(e);
-            ended = over || hasBroken(e);
+            boolean over = isTooManyFailures(e);
+            ended = over || isTransportError(e);
             if (ended && !over && allowed.isEmpty()) {
-                // Before the host has refused anything.
+                // The connection failed before any credential was rejected.
                 throw e;
             }
             if (!ended) {
@@ -139,13 +144,13 @@ final class SshLogin {
         }
     }
 
-    private static boolean isOver(Throwable error) {
+    private static boolean isTooManyFailures(Throwable error) {
         return String.valueOf(error.getMessage()).contains(TOO_MANY)
-                || (error.getCause() != null && isOver(error.getCause()));
+                || (error.getCause() != null && isTooManyFailures(error.getCause()));
     }
 
-    private static boolean hasBroken(Throwable error) {
+    private static boolean isTransportError(Throwable error) {
         return error instanceof TransportException
-                || (error.getCause() != null && hasBroken(error.getCause()));
+                || (error.getCause() != null && isTransportError(error.getCause()));
     }
 }

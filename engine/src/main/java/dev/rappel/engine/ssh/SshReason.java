@@ -2,12 +2,12 @@ package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.text.Failure;
 
-/** Why there is no SSH connection to a host. A failed jump host passes its reason on. */
+/** Why an SSH connection failed. A failure on a jump host keeps its original reason. */
 public enum SshReason implements Failure.Reason {
     /** The inventory or the ssh configuration describes a route that cannot be used. */
     CONFIGURATION,
     UNRESOLVED_NAME,
-    /** The network, a jump host or a proxy command does not lead to the host. */
+    /** The host cannot be reached through the network, jump host or proxy command. */
     NO_ROUTE,
     CONNECTION_REFUSED,
     TIMEOUT,
@@ -17,6 +17,6 @@ public enum SshReason implements Failure.Reason {
     /** The host key is unknown, changed or revoked, or cannot be checked. */
     HOST_KEY,
     LOGIN_DENIED,
-    /** The host wants a password, and none was offered. */
+    /** The host requires a password, and none was given. */
     PASSWORD_REQUIRED,
 }

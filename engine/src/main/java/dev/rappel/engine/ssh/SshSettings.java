@@ -6,30 +6,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * OpenSSH's own configuration for one host, with all of its patterns and defaults applied.
+ * The effective OpenSSH configuration for one host, with all patterns and defaults applied.
  *
- * @param alias what was asked for
- * @param address where to connect
- * @param user who logs in
- * @param source where connections come from
- * @param identityFiles private keys to try, in this order, whether they are there or not
+ * @param alias the host name that was looked up
+ * @param address the address to connect to
+ * @param user the login user
+ * @param source the local address to connect from
+ * @param identityFiles private keys to try, in order; they may not exist
  * @param certificateFiles certificates for these keys
- * @param identitiesOnly whether keys of the agent that are not among these files stay out
- * @param agent the agent's socket; empty for none
- * @param tokenLibrary {@code PKCS11Provider}: a library that asks a smart card
+ * @param identitiesOnly whether to ignore agent keys that are not among these files
+ * @param agent the agent's socket, if any
+ * @param tokenLibrary {@code PKCS11Provider}: a smart card library
  * @param knownHosts the user's files, then the system's
- * @param userKnownHosts the user's files only; a new host goes into the first
- * @param strictness what to do with a host that is not known
- * @param hashKnownHosts whether a new host is written with its name hashed
- * @param hostKeyAlias the name by which the host's key is known, where it is another one
- * @param jumps hosts to go through, the first one first
- * @param proxyCommand a command that leads to the host
- * @param notFollowed a way to the host that cannot be followed
- * @param knownHostsCommand what more is known of the host
- * @param revokedKeys a file of keys that no host may show
- * @param connectTimeout how long one hop may take
- * @param aliveInterval how often to ask whether the host is still there
- * @param aliveCount after how many questions without an answer it is not
+ * @param userKnownHosts the user's files only; new hosts are added to the first
+ * @param strictness how to treat an unknown host
+ * @param hashKnownHosts whether to hash the names of new entries
+ * @param hostKeyAlias the name to look up in {@code known_hosts} instead of the address
+ * @param jumps the jump hosts, nearest first
+ * @param proxyCommand a command that connects to the host
+ * @param notFollowed a configured route that is not supported
+ * @param knownHostsCommand a command that prints more known host keys
+ * @param revokedKeys a file of revoked host keys
+ * @param connectTimeout the timeout per hop
+ * @param aliveInterval the keepalive interval
+ * @param aliveCount the number of unanswered keepalives after which the connection is dropped
  */
 record SshSettings(
         String alias,
@@ -57,11 +57,11 @@ record SshSettings(
         int aliveCount) {
     /** The values of {@code StrictHostKeyChecking}. */
     enum Strictness {
-        /** Only hosts that are known; also for {@code ask}, as nobody is there to answer. */
+        /** Accepts known hosts only. Also used for {@code ask}, since there is no prompt. */
         STRICT,
-        /** A host that was never seen is believed and written down. */
+        /** Accepts unknown hosts and records their keys. */
         ACCEPT_NEW,
-        /** Any host is believed, but for revoked keys. */
+        /** Accepts any host key that is not revoked. */
         OFF
     }
 
@@ -73,7 +73,7 @@ record SshSettings(
         jumps = List.copyOf(jumps);
     }
 
-    /** By what the host stands in {@code known_hosts}. */
+    /** Returns the name to look up in {@code known_hosts}. */
     KnownHosts.HostName knownAs() {
         return hostKeyAlias
                 .map(KnownHosts.HostName::alias)

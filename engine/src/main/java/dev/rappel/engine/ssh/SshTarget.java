@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A host to connect to, as the inventory has it. What is empty here is left to the user's own
- * OpenSSH configuration.
+ * A host's connection settings from the inventory. Empty values fall back to the user's OpenSSH
+ * configuration.
  *
  * @param name the host's name in the inventory
- * @param address where to connect: a name, an address, or an alias of the ssh configuration
+ * @param address a host name, an IP address or an alias from the ssh configuration
  * @param port from 1 to 65535
- * @param user who logs in
- * @param keyFile a private key; a leading {@code ~} is the home folder
- * @param password for logging in; masked wherever it is printed
- * @param becomePassword what sudo asks for; masked wherever it is printed
- * @param arguments words for ssh, such as {@code -F file} or {@code -o Name=value}
- * @param timeout how long one hop may take until it is logged in
+ * @param user the login user
+ * @param keyFile a private key; a leading {@code ~} is the home directory
+ * @param password the login password; masked in all output
+ * @param becomePassword the sudo password; masked in all output
+ * @param arguments ssh arguments, such as {@code -F file} or {@code -o Name=value}
+ * @param timeout the connect timeout per hop
  */
 public record SshTarget(
         String name,
@@ -34,7 +34,7 @@ public record SshTarget(
         arguments = List.copyOf(arguments);
     }
 
-    /** A host of which nothing is known but its address. */
+    /** Creates a target that specifies only an address. */
     public static SshTarget of(String name, String address) {
         return new SshTarget(
                 name,
@@ -48,9 +48,17 @@ public record SshTarget(
                 Optional.empty());
     }
 
-    /** The same, with other words for ssh. */
-    public SshTarget withArguments(List<String> words) {
+    /** Returns a copy with different ssh arguments. */
+    public SshTarget withArguments(List<String> newArguments) {
         return new SshTarget(
-                name, address, port, user, keyFile, password, becomePassword, words, timeout);
+                name,
+                address,
+                port,
+                user,
+                keyFile,
+                password,
+                becomePassword,
+                newArguments,
+                timeout);
     }
 }

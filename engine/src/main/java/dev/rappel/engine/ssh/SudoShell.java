@@ -12,27 +12,27 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Starts {@code /bin/sh} on a host with somebody's rights, ready to read commands.
+ * Starts {@code /bin/sh} on a host as a given user, ready to read commands.
  *
- * <p>The command lines hold only letters, digits, plain signs and what stands between single
- * quotes, so that every login shell reads them alike. The password goes out only when sudo asks
- * with a word that was made up for this one time: else it would become the input of the shell.
+ * <p>The command lines contain only letters, digits, plain punctuation and single-quoted strings,
+ * so that every login shell parses them the same way. The password is sent only in response to a
+ * one-time sudo prompt; otherwise it could become the shell's input.
  */
 final class SudoShell {
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@-]*\\$?");
 
     /** The messages of sudo and sudo-rs for an unknown user. */
     private static final Pattern NO_USER = Pattern.compile("unknown user|user '.*' not found");
 
     /**
-     * The messages for a wrong password. For an expired account sudo says "reset your password and
-     * try again", which is none.
+     * The messages for a wrong password, excluding "reset your password and try again" for an
+     * expired account.
      */
     private static final Pattern WRONG_PASSWORD =
             Pattern.compile("(?<!password and )try again|incorrect password");
 
-    /** The message of {@code env} for an unknown program, in whatever language. */
+    /** The error that {@code env} prints when sudo is missing, in any language. */
     private static final Pattern NO_SUDO =
             Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
 
@@ -53,55 +53,53 @@ final class SudoShell {
                 .formatted(nonce, user, nonce, BECOME);
     }
 
-    /** A word that nobody can have known before. */
+    /** Returns an unguessable random token. */
     static String nonce() {
         byte[] bytes = new byte[12];
         new SecureRandom().nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** Whether these rights are another user's than the one who logged in. */
-    static boolean needed(SshConnection connection, RunAs rights) {
-        return rights.user().filter(user -> !user.equals(connection.user())).isPresent();
+    /** Whether sudo is needed, that is, the target user differs from the login user. */
+    static boolean needed(SshConnection connection, RunAs runAs) {
+        return runAs.user().filter(user -> !user.equals(connection.user())).isPresent();
     }
 
-    /** Whether whoever is logged in may end a process of this user. */
+    /** Whether the login user can kill this user's processes without sudo. */
     static boolean isOver(SshConnection connection, String user) {
         return user.equals(connection.user()) || connection.user().equals("root");
     }
 
-    /** The rights with which a process of this user can be ended, the least ones first. */
+    /** Returns the users that can kill this user's processes, least privileged first. */
     static List<RunAs> over(SshConnection connection, String user) {
         return isOver(connection, user)
                 ? List.of(RunAs.LOGIN)
                 : List.of(RunAs.of(user), RunAs.of("root")).stream().distinct().toList();
     }
 
-    /**
-     * Starts a shell, which has done what {@link ShellEnvironmentReset} asks before it reads more.
-     */
-    static RemoteCommand shell(SshConnection connection, RunAs rights)
+    /** Starts a shell and applies {@link ShellEnvironmentReset} to it. */
+    static RemoteCommand shell(SshConnection connection, RunAs runAs)
             throws Failure, IOException, InterruptedException {
-        RemoteCommand exec = start(connection, rights);
+        RemoteCommand exec = start(connection, runAs);
         byte[] reset = ShellEnvironmentReset.RESET.getBytes(StandardCharsets.US_ASCII);
-        int _ = exec.send(reset, reset.length, PATIENCE);
+        int _ = exec.send(reset, reset.length, TIMEOUT);
         return exec;
     }
 
-    private static RemoteCommand start(SshConnection connection, RunAs rights)
+    private static RemoteCommand start(SshConnection connection, RunAs runAs)
             throws Failure, IOException, InterruptedException {
-        if (!needed(connection, rights)) {
+        if (!needed(connection, runAs)) {
             return RemoteCommand.start(connection, "exec /bin/sh -c '" + BECOME + "'");
         }
-        String user = rights.user().orElseThrow();
+        String user = runAs.user().orElseThrow();
         if (!USER.matcher(user).matches()) {
-            throw Failure.of(Failure.Kind.INVALID, "\"" + user + "\" cannot be a user's name")
-                    .help("correct become_user");
+            throw Failure.of(Failure.Kind.INVALID, "\"" + user + "\" is not a valid user name")
+                    .help("fix become_user");
         }
         String nonce = nonce();
         RemoteCommand exec = RemoteCommand.start(connection, sudoCommand(user, nonce));
         try {
-            converse(exec, connection, user, nonce);
+            authenticate(exec, connection, user, nonce);
             return exec;
         } catch (Failure | InterruptedException e) {
             exec.abandon();
@@ -115,21 +113,21 @@ final class SudoShell {
         ENDED
     }
 
-    private static void converse(
+    private static void authenticate(
             RemoteCommand exec, SshConnection connection, String user, String nonce)
             throws Failure, InterruptedException {
         byte[] ok = ("ok-" + nonce + "\n").getBytes(StandardCharsets.US_ASCII);
         byte[] ask = ("ask-" + nonce).getBytes(StandardCharsets.US_ASCII);
-        StringBuilder said = new StringBuilder();
+        StringBuilder stderr = new StringBuilder();
         boolean answered = false;
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            Turn turn = exec.await((out, err) -> turn(err, ok, ask, said), end);
-            if (turn == null) {
-                throw refused(connection, user, said + exec.rest(true))
-                        .why("sudo did not answer within " + PATIENCE.toSeconds() + " s");
+            Turn state = exec.await((out, err) -> parseState(err, ok, ask, stderr), end);
+            if (state == null) {
+                throw refused(connection, user, stderr + exec.rest(true))
+                        .why("sudo did not respond within " + TIMEOUT.toSeconds() + " s");
             }
-            switch (turn) {
+            switch (state) {
                 case IN -> {
                     return;
                 }
@@ -137,51 +135,53 @@ final class SudoShell {
                     if (exec.broken()) {
                         throw Failure.of(
                                         Failure.Kind.UNREACHABLE,
-                                        "the connection to %s broke"
+                                        "lost the connection to %s"
                                                 .formatted(connection.target().name()))
-                                .why("it broke while sudo was starting a shell for " + user);
+                                .why(
+                                        "the connection dropped while sudo was starting a shell for "
+                                                + user);
                     }
-                    String words = said + exec.rest(true);
-                    if (NO_USER.matcher(words).find()) {
-                        // The host is well, and an earlier task may make the user.
+                    String output = stderr + exec.rest(true);
+                    if (NO_USER.matcher(output).find()) {
+                        // Not UNREACHABLE: the host is fine, and an earlier task may create the
+                        // user.
                         throw Failure.of(Failure.Kind.FAILED, "cannot become " + user)
-                                .why("there is no user " + user + " there")
-                                .help("see `become_user`, or make that user first");
+                                .why("user " + user + " does not exist on the host")
+                                .help("check `become_user`, or create the user first");
                     }
-                    throw refused(connection, user, words).why(reason(words, answered));
+                    throw refused(connection, user, output).why(reason(output, answered));
                 }
                 case ASKED -> {
                     Value.Secret password = connection.target().becomePassword().orElse(null);
                     if (password == null) {
                         throw refused(connection, user, "")
-                                .why("sudo asks for a password and none was given");
+                                .why("sudo requires a password, but none was given");
                     }
                     if (connection.isDoubtful()) {
                         throw refused(connection, user, "")
                                 .why(
-                                        "sudo asks for a password, and a host whose key is not the"
-                                                + " known one gets none");
+                                        "sudo requires a password, which is not sent to a host whose key has changed");
                     }
                     if (answered) {
                         throw refused(connection, user, "").why("sudo rejected the password");
                     }
                     byte[] line =
                             (ShellQuoting.word(password) + "\n").getBytes(StandardCharsets.UTF_8);
-                    int _ = exec.send(line, line.length, PATIENCE);
+                    int _ = exec.send(line, line.length, TIMEOUT);
                     answered = true;
                 }
             }
         }
     }
 
-    private static @org.jspecify.annotations.Nullable Turn turn(
-            PendingBytes err, byte[] ok, byte[] ask, StringBuilder said) {
+    private static @org.jspecify.annotations.Nullable Turn parseState(
+            PendingBytes err, byte[] ok, byte[] ask, StringBuilder stderr) {
         String text = new String(err.all(), StandardCharsets.UTF_8);
         int in = text.indexOf(new String(ok, StandardCharsets.US_ASCII));
         String prompt = new String(ask, StandardCharsets.US_ASCII);
         int asked = text.indexOf(prompt);
         if (asked >= 0 && (in < 0 || asked < in)) {
-            said.append(text, 0, asked);
+            stderr.append(text, 0, asked);
             err.drop(
                     text.substring(0, asked + prompt.length())
                             .getBytes(StandardCharsets.UTF_8)
@@ -195,56 +195,55 @@ final class SudoShell {
         return err.ended() ? Turn.ENDED : null;
     }
 
-    static String reason(String words, boolean answered) {
+    static String reason(String output, boolean answered) {
         List<String> lines =
-                ShellQuoting.lastLines(words, 20).stream()
+                ShellQuoting.lastLines(output, 20).stream()
                         .filter(line -> !line.contains("unable to resolve host"))
                         .toList();
-        if (WRONG_PASSWORD.matcher(words).find()) {
+        if (WRONG_PASSWORD.matcher(output).find()) {
             return "sudo rejected the password";
         }
-        if (NO_SUDO.matcher(words).find()) {
-            return "there is no sudo on it";
+        if (NO_SUDO.matcher(output).find()) {
+            return "sudo is not installed";
         }
         return lines.isEmpty()
-                ? "sudo ended without a message" + (answered ? " after the password" : "")
-                : "it said: " + lines.getFirst();
+                ? "sudo exited without a message" + (answered ? " after the password" : "")
+                : "sudo reported: " + lines.getFirst();
     }
 
-    private static Failure refused(SshConnection connection, String user, String said) {
+    private static Failure refused(SshConnection connection, String user, String stderr) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
-                        "%s: sudo does not let %s act as %s"
+                        "%s: sudo does not allow %s to run as %s"
                                 .formatted(connection.target().name(), connection.user(), user))
-                .help(help(connection.user(), user, connection.byHand(), said))
-                .evidence(ShellQuoting.lastLines(said, 5));
+                .help(help(connection.user(), user, connection.byHand(), stderr))
+                .evidence(ShellQuoting.lastLines(stderr, 5));
     }
 
     /**
-     * The remedy, by sudo's own words.
+     * Suggests a fix based on sudo's output.
      *
-     * @param login who logs in
-     * @param byHand the words that lead to the host
-     * @param said empty where it only wants another password
+     * @param login the login user
+     * @param sshCommand the ssh command for the host
+     * @param stderr sudo's output; empty if it only prompted for a password
      */
-    static String help(String login, String user, String byHand, String said) {
-        if (said.contains("tty to run sudo")) {
-            return "sudo wants a terminal, and there is none: in the host's sudoers write Defaults:"
+    static String help(String login, String user, String sshCommand, String stderr) {
+        if (stderr.contains("tty to run sudo")) {
+            return "sudo requires a terminal; add this to the host's sudoers: Defaults:"
                     + login
                     + " !requiretty";
         }
-        if (NO_SUDO.matcher(said).find()) {
-            return "install sudo there, or log in as " + user + ": ansible_user";
+        if (NO_SUDO.matcher(stderr).find()) {
+            return "install sudo on the host, or log in as " + user + " (ansible_user)";
         }
-        String test = "%s sudo -n -u %s /bin/sh -c id".formatted(byHand, user);
-        if (said.contains("not in the sudoers") || said.contains("not allowed to")) {
-            return "let %s run /bin/sh as %s in the host's sudoers; this must work: %s"
+        String test = "%s sudo -n -u %s /bin/sh -c id".formatted(sshCommand, user);
+        if (stderr.contains("not in the sudoers") || stderr.contains("not allowed to")) {
+            return "allow %s to run /bin/sh as %s in the host's sudoers; verify with: %s"
                     .formatted(login, user, test);
         }
-        return said.isBlank() || WRONG_PASSWORD.matcher(said).find()
-                ? "give sudo's password with -K or the variable ansible_become_password; without one"
-                        + " this must work: "
+        return stderr.isBlank() || WRONG_PASSWORD.matcher(stderr).find()
+                ? "give the sudo password with -K or ansible_become_password; to check passwordless sudo: "
                         + test
-                : "see what it answers: " + test;
+                : "try: " + test;
     }
 }

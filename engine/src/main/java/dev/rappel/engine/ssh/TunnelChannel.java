@@ -17,17 +17,17 @@ import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 
 /**
- * A connection to a port that a host can reach, through the host's own connection; nothing listens
- * here. A thread that is interrupted in it closes it.
+ * A TCP connection tunneled through a host's SSH connection, without a local listening port.
+ * Interrupting a thread that is blocked on it closes the channel.
  */
 final class TunnelChannel implements ByteChannel {
-    private static final Duration STALL = Duration.ofSeconds(30);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Channel through;
+    private final Channel channel;
     private volatile boolean open = true;
 
-    private TunnelChannel(Channel through) {
-        this.through = through;
+    private TunnelChannel(Channel channel) {
+        this.channel = channel;
     }
 
     static TunnelChannel open(SshConnection connection, String address, int port, Duration deadline)
@@ -44,36 +44,35 @@ final class TunnelChannel implements ByteChannel {
         try {
             return new TunnelChannel(opening.get(deadline.toNanos(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException e) {
-            String said = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
-            if (e.getCause() instanceof OpenFailException no && isForbidden(no)) {
+            String error = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
+            if (e.getCause() instanceof OpenFailException refusal && isForbidden(refusal)) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
                                 "sshd on %s forbids connections to %s port %d"
                                         .formatted(connection.target().name(), address, port))
                         .reason(PortReason.FORWARDING_FORBIDDEN)
-                        .why(said)
-                        .help("on the host: sshd -T | grep -i allowtcpforwarding must say yes");
+                        .why(error)
+                        .help("on the host, sshd -T | grep -i allowtcpforwarding must print yes");
             }
             throw failed(connection, address, port)
-                    .reason(reasonOf(said))
+                    .reason(reasonOf(error))
                     .why(
-                            said.toLowerCase(java.util.Locale.ROOT).contains("open failed")
-                                            || said.contains("Opening `direct-tcpip`")
-                                    ? "nothing answers there, or sshd on the host forbids it: "
-                                            + said
-                                    : said)
+                            error.toLowerCase(java.util.Locale.ROOT).contains("open failed")
+                                            || error.contains("Opening `direct-tcpip`")
+                                    ? "nothing is listening on that port, or sshd forbids forwarding: "
+                                            + error
+                                    : error)
                     .help(
-                            "on the host: ss -ltn shows who listens, sshd -T | grep -i"
-                                    + " allowtcpforwarding must say yes");
+                            "on the host, check the listening ports with ss -ltn; sshd -T | grep -i allowtcpforwarding must print yes");
         } catch (TimeoutException | InterruptedException e) {
-            // It may still come to be; nobody wants it then.
+            // Close the channel if it opens after all.
             var _ = opening.thenAccept(late -> new TunnelChannel(late).close());
             if (e instanceof InterruptedException interrupted) {
                 throw interrupted;
             }
             throw failed(connection, address, port)
                     .reason(PortReason.TIMEOUT)
-                    .why("no answer within " + deadline.toMillis() + " ms");
+                    .why("no response within " + deadline.toMillis() + " ms");
         }
     }
 
@@ -118,7 +117,7 @@ final class TunnelChannel implements ByteChannel {
         }
         byte[] chunk = new byte[Math.min(into.remaining(), 16 * 1024)];
         try {
-            int count = through.getInputStream().read(chunk);
+            int count = channel.getInputStream().read(chunk);
             if (count > 0) {
                 into.put(chunk, 0, count);
             }
@@ -137,25 +136,25 @@ final class TunnelChannel implements ByteChannel {
     @Override
     public int write(ByteBuffer from) throws IOException {
         int before = from.remaining();
-        long end = System.nanoTime() + STALL.toNanos();
+        long end = System.nanoTime() + STALL_TIMEOUT.toNanos();
         while (from.hasRemaining()) {
-            if (!open || !through.isOpen()) {
+            if (!open || !channel.isOpen()) {
                 throw new ClosedChannelException();
             }
-            int room =
+            int chunkSize =
                     (int)
                             Math.min(
                                     from.remaining(),
-                                    Math.min(32 * 1024, through.getRemoteWinSize()));
-            if (room > 0) {
-                byte[] chunk = new byte[room];
+                                    Math.min(32 * 1024, channel.getRemoteWinSize()));
+            if (chunkSize > 0) {
+                byte[] chunk = new byte[chunkSize];
                 from.get(chunk);
-                through.getOutputStream().write(chunk);
-                through.getOutputStream().flush();
-                end = System.nanoTime() + STALL.toNanos();
+                channel.getOutputStream().write(chunk);
+                channel.getOutputStream().flush();
+                end = System.nanoTime() + STALL_TIMEOUT.toNanos();
             } else if (System.nanoTime() - end > 0) {
                 throw new IOException(
-                        "the other side took nothing for " + STALL.toSeconds() + " s");
+                        "the peer accepted no data for " + STALL_TIMEOUT.toSeconds() + " s");
             } else {
                 try {
                     TimeUnit.MILLISECONDS.sleep(1);
@@ -169,10 +168,10 @@ final class TunnelChannel implements ByteChannel {
 
     @Override
     public boolean isOpen() {
-        return open && through.isOpen();
+        return open && channel.isOpen();
     }
 
-    /** Does not wait for the other side. */
+    /** Closes the channel asynchronously. */
     @Override
     public void close() {
         if (!open) {
@@ -182,9 +181,9 @@ final class TunnelChannel implements ByteChannel {
         Thread.ofVirtual()
                 .start(() -> {
                     try {
-                        through.close();
+                        channel.close();
                     } catch (IOException e) {
-                        // Its connection is gone, and it with that.
+                        // The channel was closed with its connection.
                         open = false;
                     }
                 });

@@ -1,28 +1,28 @@
 package dev.rappel.engine.ssh;
 
 /**
- * Files that a task waits for go first: those that are sent early take the same way out of this
- * machine, and stand still meanwhile. Safe for many threads.
+ * Pauses prefetch uploads while a task is waiting for an upload, because they share this machine's
+ * bandwidth. Thread-safe.
  */
 final class UploadPriority {
-    private int first;
+    private int priorityUploads;
 
-    /** Takes priority until it is closed. */
+    /** Takes priority until the returned handle is closed. */
     Passage take() {
         synchronized (this) {
-            first++;
+            priorityUploads++;
         }
         return this::leave;
     }
 
     private synchronized void leave() {
-        first--;
+        priorityUploads--;
         notifyAll();
     }
 
-    /** Waits while anything goes first. */
+    /** Blocks while any priority upload is in progress. */
     synchronized void give() throws InterruptedException {
-        while (first > 0) {
+        while (priorityUploads > 0) {
             wait();
         }
     }

@@ -1,15 +1,15 @@
 /**
- * Connections to hosts over SSH, with their keys and checks, and the shells that run there.
+ * SSH connections to hosts: authentication, host key verification and remote shells.
  *
- * <p>It follows the user's own OpenSSH configuration, as {@code ssh -G} tells it, and speaks the
- * protocol with SSHJ, whose types never leave this room. A connection that cannot be made is one
- * {@link dev.rappel.engine.text.Failure} that names host, address, port, user and keys, and says
- * how to mend it.
+ * <p>This package follows the user's OpenSSH configuration, as reported by {@code ssh -G}, and
+ * implements the protocol with SSHJ, whose types it never exposes. A failed connection is reported
+ * as one {@link dev.rappel.engine.text.Failure} that names the host, address, port, user and keys,
+ * and suggests a fix.
  *
- * <p>One class of SSHJ is replaced, for the memory that it takes with many hosts: {@code
- * net.schmizz.sshj.transport.Reader}.
+ * <p>One SSHJ class, {@code net.schmizz.sshj.transport.Reader}, is replaced to reduce memory use
+ * with many hosts.
  *
- * <p>Must not know playbooks, plans, inventories or what a module does.
+ * <p>Must not depend on playbooks, plans, inventories or specific modules.
  */
 @NullMarked
 package dev.rappel.engine.ssh;

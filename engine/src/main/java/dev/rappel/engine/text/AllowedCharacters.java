@@ -3,24 +3,23 @@ package dev.rappel.engine.text;
 import java.util.Locale;
 
 /**
- * The characters that may stand in a text that people review.
+ * Checks which characters are allowed in files that people review.
  *
- * <p>Control characters can drive a terminal, and characters that change the direction of text or
- * have no width make a file look different from what a program reads (CVE-2021-42574, "Trojan
- * Source"). Neither is needed to say anything in a playbook; in a quoted YAML scalar all of them
- * can be written as an escape.
+ * <p>Control characters can inject terminal commands, and bidirectional or zero-width characters
+ * make a file look different from what a program reads (CVE-2021-42574, "Trojan Source"). Playbooks
+ * need neither, and a quoted YAML scalar can express any of them as an escape.
  */
 public final class AllowedCharacters {
-    /** After this many the rest of a file is not looked at: it is a binary, not a text. */
-    private static final int ENOUGH = 10;
+    /** Checking stops after this many errors, because the file is probably binary. */
+    private static final int MAX_ERRORS = 10;
 
     private AllowedCharacters() {}
 
-    /** Adds an error for each character that must not stand in a text; true when there is none. */
+    /** Reports an error for each forbidden character; returns true if there are none. */
     public static boolean check(SourceText source, DiagnosticCollector problems) {
         String text = source.text();
         int found = 0;
-        for (int i = 0; i < text.length() && found < ENOUGH; ) {
+        for (int i = 0; i < text.length() && found < MAX_ERRORS; ) {
             int c = text.codePointAt(i);
             int length = Character.charCount(c);
             if (c > 0x7e || c < 0x20) {
@@ -40,16 +39,16 @@ public final class AllowedCharacters {
     private static Diagnostic control(int c, SourceSpan span) {
         return Diagnostic.error(
                         SourceErrorCode.CONTROL_CHARACTER, "control character " + name(c), span)
-                .label("this does not belong in a text")
-                .help("delete it; in a double-quoted YAML text it can be written as " + escape(c));
+                .label("not allowed in a text file")
+                .help("delete it, or write it in a double-quoted YAML string as " + escape(c));
     }
 
     private static Diagnostic hidden(int c, SourceSpan span) {
         return Diagnostic.error(
                         SourceErrorCode.HIDDEN_CHARACTER, "invisible character " + name(c), span)
-                .label("here, though nothing can be seen")
-                .note("it makes a text look different from what a program reads in it")
-                .help("delete it; in a double-quoted YAML text it can be written as " + escape(c));
+                .label("the character is here")
+                .note("it makes the file look different from what a program reads")
+                .help("delete it, or write it in a double-quoted YAML string as " + escape(c));
     }
 
     static boolean isControl(int c) {
@@ -61,9 +60,8 @@ public final class AllowedCharacters {
     }
 
     /**
-     * Characters that change the direction of text or take no place. The two joiners and the
-     * variation selectors are needed for emoji and for some scripts, and are let through where they
-     * stand after a character outside of ASCII.
+     * Whether a character is a bidirectional control or has zero width. Joiners and variation
+     * selectors are allowed after a non-ASCII character, because emoji and some scripts need them.
      */
     private static boolean isHidden(String text, int at, int c) {
         if (c == 0x200c || c == 0x200d || (c >= 0xfe00 && c <= 0xfe0f)) {
@@ -92,7 +90,7 @@ public final class AllowedCharacters {
         return c == 0xfe0f && at + 1 < text.length() && text.charAt(at + 1) == 0x20e3;
     }
 
-    /** {@code U+202E RIGHT-TO-LEFT OVERRIDE}. */
+    /** Formats a code point like {@code U+202E RIGHT-TO-LEFT OVERRIDE}. */
     public static String name(int codePoint) {
         String name = Character.getName(codePoint);
         String number = String.format(Locale.ROOT, "U+%04X", codePoint);

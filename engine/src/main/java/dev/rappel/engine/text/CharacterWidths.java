@@ -3,12 +3,11 @@ package dev.rappel.engine.text;
 import java.util.Arrays;
 
 /**
- * The number of terminal cells that a character takes: none for marks that combine with the one
- * before, two for what Unicode's East Asian Width (UAX 11, Unicode 16) calls wide or full-width,
- * else one.
+ * The width of a character in terminal cells: 0 for combining marks, 2 for wide and full-width
+ * characters (East Asian Width, UAX 11, Unicode 16), otherwise 1.
  */
 final class CharacterWidths {
-    /** First and last of each range, in order. */
+    /** Sorted pairs of the first and last code point of each wide range. */
     private static final int[] RANGES = {
         0x1100, 0x115f, 0x231a, 0x231b, 0x2329, 0x232a, 0x23e9, 0x23ec, 0x23f0, 0x23f0, 0x23f3,
         0x23f3, 0x25fd, 0x25fe, 0x2614, 0x2615, 0x2630, 0x2637, 0x2648, 0x2653, 0x267f, 0x267f,
@@ -42,8 +41,8 @@ final class CharacterWidths {
             return 0;
         }
         int found = Arrays.binarySearch(RANGES, c);
-        int place = found >= 0 ? found : -found - 1;
-        // Inside of a range means: the next number in the list is the last one of a pair.
-        return found >= 0 || place % 2 == 1 ? 2 : 1;
+        int index = found >= 0 ? found : -found - 1;
+        // An odd insertion point lies inside a range.
+        return found >= 0 || index % 2 == 1 ? 2 : 1;
     }
 }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The long form of each code: what it means, an example, how to mend it. The texts are Markdown
- * files named for the code, in {@code dev/rappel/engine/explain} of any module.
+ * The long explanation of each error code: its meaning, an example and the fix. Each is a Markdown
+ * resource named after the code, in {@code dev/rappel/engine/explain} of any Maven module.
  */
 public final class CodeExplanations {
     private static final Pattern ID = Pattern.compile("R[0-9]{4}");
@@ -21,7 +21,7 @@ public final class CodeExplanations {
         return of(code.id());
     }
 
-    /** By the code as it is printed, in either case: {@code R0120}, {@code r0120}. */
+    /** Looks up a code such as {@code R0120}, ignoring case. */
     public static Optional<String> of(String id) {
         String name = id.toUpperCase(Locale.ROOT);
         if (!ID.matcher(name).matches()) {

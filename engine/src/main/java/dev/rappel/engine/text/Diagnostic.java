@@ -5,17 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that is wrong with what a user wrote.
+ * An error or warning about user input.
  *
- * @param severity whether the work can go on
- * @param code the stable name of this kind of mistake
- * @param title one line, no full stop: what is wrong, with the names from the user's own text
- * @param span where it is; empty for what has no place, such as a missing file named on the command
- *     line
- * @param label what the carets under the span say; may be empty
- * @param related other places that matter, such as the first of two equal keys
- * @param notes why it is wrong
- * @param helps the way out: a did-you-mean, the text to write instead, a command
+ * @param severity whether it stops the command
+ * @param code the stable identifier of this kind of problem
+ * @param title a one-line summary without a full stop, using the names from the user's input
+ * @param span its location; empty if it has none, such as a missing file named on the command line
+ * @param label the text next to the carets; may be empty
+ * @param related other relevant locations, such as the first of two duplicate keys
+ * @param notes explanations
+ * @param helps suggested fixes: a did-you-mean, replacement text or a command
  */
 public record Diagnostic(
         Severity severity,
@@ -27,13 +26,12 @@ public record Diagnostic(
         List<String> notes,
         List<String> helps) {
 
-    /** The severity. */
     public enum Severity {
         ERROR,
         WARNING
     }
 
-    /** A second place that belongs to the same mistake, with what to say of it. */
+    /** A secondary location with its label. */
     public record Related(SourceSpan span, String label) {}
 
     public Diagnostic {
@@ -66,13 +64,13 @@ public record Diagnostic(
                 List.of());
     }
 
-    /** An error that has no place in a file. */
+    /** Creates an error without a source location. */
     public static Diagnostic error(DiagnosticCode code, String title) {
         return new Diagnostic(
                 Severity.ERROR, code, title, Optional.empty(), "", List.of(), List.of(), List.of());
     }
 
-    /** A warning that has no place in a file. */
+    /** Creates a warning without a source location. */
     public static Diagnostic warning(DiagnosticCode code, String title) {
         return new Diagnostic(
                 Severity.WARNING,
@@ -85,34 +83,34 @@ public record Diagnostic(
                 List.of());
     }
 
-    /** The same, where it does not stand in the way of what is being done. */
+    /** Returns a copy with warning severity. */
     public Diagnostic asWarning() {
         return new Diagnostic(Severity.WARNING, code, title, span, label, related, notes, helps);
     }
 
-    /** The same, where it blocks what is being done. */
+    /** Returns a copy with error severity. */
     public Diagnostic asError() {
         return new Diagnostic(Severity.ERROR, code, title, span, label, related, notes, helps);
     }
 
-    /** The same at a place that shows it better. */
-    public Diagnostic at(SourceSpan place) {
+    /** Returns a copy with a different location. */
+    public Diagnostic at(SourceSpan location) {
         return new Diagnostic(
-                severity, code, title, Optional.of(place), label, related, notes, helps);
+                severity, code, title, Optional.of(location), label, related, notes, helps);
     }
 
     public Diagnostic label(String text) {
         return new Diagnostic(severity, code, title, span, text, related, notes, helps);
     }
 
-    public Diagnostic related(SourceSpan place, String text) {
+    public Diagnostic related(SourceSpan location, String text) {
         return new Diagnostic(
                 severity,
                 code,
                 title,
                 span,
                 label,
-                added(related, new Related(place, text)),
+                added(related, new Related(location, text)),
                 notes,
                 helps);
     }

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 
 /**
  * Collects diagnostics while files are read, so that all of them can be shown at once. Not
- * thread-safe: each reader has its own and the caller adds them up.
+ * thread-safe: each reader has its own collector, and the caller merges them.
  */
 public final class DiagnosticCollector {
     private final List<Diagnostic> found = new ArrayList<>();
@@ -20,17 +20,16 @@ public final class DiagnosticCollector {
         found.addAll(others.found);
     }
 
-    /** Takes back what turned out to be said better by another diagnostic. */
+    /** Removes diagnostics that a more specific one supersedes. */
     public void removeIf(Predicate<Diagnostic> superseded) {
         found.removeIf(superseded);
     }
 
-    /** Whether anything here stops the work; warnings do not. */
     public boolean hasErrors() {
         return found.stream().anyMatch(d -> d.severity() == Diagnostic.Severity.ERROR);
     }
 
-    /** The number of diagnostics so far, errors and warnings, equal ones too. */
+    /** Returns the number of errors and warnings so far, including duplicates. */
     public int size() {
         return found.size();
     }
@@ -39,7 +38,10 @@ public final class DiagnosticCollector {
         return found.isEmpty();
     }
 
-    /** Everything found, each once, by file in the order of first mention, then by position. */
+    /**
+     * Returns the distinct diagnostics, sorted by file (in order of first mention), then by
+     * position.
+     */
     public List<Diagnostic> sorted() {
         List<String> files =
                 found.stream()

@@ -8,15 +8,15 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Diagnostics for programs: one JSON object a line, without the text of the file, so that nothing
- * secret can be in it. Lines and columns count from 1 as everywhere; the end is exclusive.
+ * Formats diagnostics as JSON lines. Source text is omitted because it may contain secrets. Lines
+ * and columns start at 1; the end position is exclusive.
  */
 public final class DiagnosticJson {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private DiagnosticJson() {}
 
-    /** One line, without a line break at its end. */
+    /** Returns one JSON object, without a trailing newline. */
     public static String line(Diagnostic diagnostic) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -27,15 +27,15 @@ public final class DiagnosticJson {
                     diagnostic.severity() == Diagnostic.Severity.ERROR ? "error" : "warning");
             json.writeStringField("title", diagnostic.title());
             if (diagnostic.span().isPresent()) {
-                place(json, diagnostic.span().get());
+                writeLocation(json, diagnostic.span().get());
             }
             json.writeStringField("label", diagnostic.label());
-            texts(json, "notes", diagnostic.notes());
-            texts(json, "helps", diagnostic.helps());
+            writeStrings(json, "notes", diagnostic.notes());
+            writeStrings(json, "helps", diagnostic.helps());
             json.writeArrayFieldStart("related");
             for (Diagnostic.Related other : diagnostic.related()) {
                 json.writeStartObject();
-                place(json, other.span());
+                writeLocation(json, other.span());
                 json.writeStringField("label", other.label());
                 json.writeEndObject();
             }
@@ -47,7 +47,7 @@ public final class DiagnosticJson {
         return text.toString();
     }
 
-    private static void place(JsonGenerator json, SourceSpan span) throws IOException {
+    private static void writeLocation(JsonGenerator json, SourceSpan span) throws IOException {
         SourceText source = span.source();
         json.writeStringField("file", source.name());
         json.writeNumberField("line", span.line());
@@ -56,7 +56,7 @@ public final class DiagnosticJson {
         json.writeNumberField("endColumn", source.column(span.end()));
     }
 
-    private static void texts(JsonGenerator json, String name, List<String> texts)
+    private static void writeStrings(JsonGenerator json, String name, List<String> texts)
             throws IOException {
         json.writeArrayFieldStart(name);
         for (String text : texts) {

@@ -6,46 +6,46 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prints diagnostics in the form of rustc: code and title, place, the lines with carets, notes and
- * help. What a source hides stays masked, and texts from users cannot drive the terminal.
+ * Prints diagnostics in the style of rustc: code and title, location, source lines with carets,
+ * notes and help. Secrets in the source are masked and control characters are escaped.
  */
 public final class DiagnosticPrinter {
-    private final TerminalCapabilities look;
+    private final TerminalCapabilities terminal;
 
-    public DiagnosticPrinter(TerminalCapabilities look) {
-        this.look = look;
+    public DiagnosticPrinter(TerminalCapabilities terminal) {
+        this.terminal = terminal;
     }
 
-    /** All of them, one empty line after each, and how many there are. */
+    /** Formats all diagnostics, separated by blank lines and followed by a summary. */
     public String print(List<Diagnostic> diagnostics) {
         StringBuilder text = new StringBuilder();
         for (Diagnostic diagnostic : diagnostics) {
             text.append(print(diagnostic)).append('\n');
         }
         if (!diagnostics.isEmpty()) {
-            text.append(look.paint(TerminalCapabilities.Ink.BOLD, summary(diagnostics)))
+            text.append(terminal.paint(TerminalCapabilities.Ink.BOLD, summary(diagnostics)))
                     .append('\n');
         }
         return text.toString();
     }
 
-    /** One of them, each line ended by LF. */
+    /** Formats one diagnostic; every line ends with LF. */
     public String print(Diagnostic diagnostic) {
         boolean error = diagnostic.severity() == Diagnostic.Severity.ERROR;
         TerminalCapabilities.Ink ink =
                 error ? TerminalCapabilities.Ink.ERROR : TerminalCapabilities.Ink.WARNING;
         List<String> out = new ArrayList<>();
         out.add(
-                look.paint(ink, (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
-                        + look.paint(
+                terminal.paint(ink, (error ? "error[" : "warning[") + diagnostic.code().id() + "]")
+                        + terminal.paint(
                                 TerminalCapabilities.Ink.BOLD, ": " + oneLine(diagnostic.title())));
         int gutter = gutter(diagnostic);
-        diagnostic.span().ifPresent(span -> places(diagnostic, span, ink, gutter, out));
+        diagnostic.span().ifPresent(span -> addSnippets(diagnostic, span, ink, gutter, out));
         List<String> notes = new ArrayList<>();
         diagnostic.notes().forEach(n -> notes.addAll(note("note", n, gutter)));
         diagnostic.helps().forEach(h -> notes.addAll(note("help", h, gutter)));
         if (!notes.isEmpty() && diagnostic.span().isPresent()) {
-            out.add(look.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + " |"));
+            out.add(terminal.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + " |"));
         }
         out.addAll(notes);
         StringBuilder text = new StringBuilder();
@@ -53,7 +53,7 @@ public final class DiagnosticPrinter {
         return text.toString();
     }
 
-    /** {@code 3 errors and 1 warning in 2 files}. */
+    /** Returns a summary like {@code 3 errors and 1 warning in 2 files}. */
     public static String summary(List<Diagnostic> diagnostics) {
         long errors =
                 diagnostics.stream().filter(d -> d.severity() == Diagnostic.Severity.ERROR).count();
@@ -75,7 +75,7 @@ public final class DiagnosticPrinter {
         return files == 0 ? count : count + " in " + QuantityText.count(files, "file");
     }
 
-    private void places(
+    private void addSnippets(
             Diagnostic diagnostic,
             SourceSpan span,
             TerminalCapabilities.Ink ink,
@@ -96,41 +96,47 @@ public final class DiagnosticPrinter {
         bySource.forEach((source, marks) -> {
             String arrow = source == span.source() ? "-->" : ":::";
             out.add(
-                    look.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + arrow)
+                    terminal.paint(TerminalCapabilities.Ink.FRAME, " ".repeat(gutter) + arrow)
                             + " "
-                            + look.safe(marks.getFirst().span().at()));
-            out.addAll(new SourceSnippet(source, marks, gutter, look).lines());
+                            + terminal.safe(marks.getFirst().span().at()));
+            out.addAll(new SourceSnippet(source, marks, gutter, terminal).lines());
         });
     }
 
-    /** The width of the column for line numbers. */
+    /** Returns the width of the line number column. */
     private static int gutter(Diagnostic diagnostic) {
-        int most = 1;
+        int maxLine = 1;
         for (Diagnostic.Related other : diagnostic.related()) {
-            most = Math.max(most, other.span().line());
+            maxLine = Math.max(maxLine, other.span().line());
         }
         if (diagnostic.span().isPresent()) {
             SourceSpan span = diagnostic.span().get();
-            most = Math.max(most, span.source().line(span.end()));
+            maxLine = Math.max(maxLine, span.source().line(span.end()));
         }
-        return Integer.toString(most).length() + 1;
+        return Integer.toString(maxLine).length() + 1;
     }
 
     private List<String> note(String kind, String text, int gutter) {
         List<String> lines = new ArrayList<>();
         String head =
-                " ".repeat(gutter) + " " + look.paint(TerminalCapabilities.Ink.FRAME, "=") + " ";
+                " ".repeat(gutter)
+                        + " "
+                        + terminal.paint(TerminalCapabilities.Ink.FRAME, "=")
+                        + " ";
         String more = " ".repeat(gutter + 3 + kind.length() + 2);
-        for (String line : look.safe(text).split("\n", -1)) {
+        for (String line : terminal.safe(text).split("\n", -1)) {
             lines.add(
                     lines.isEmpty()
-                            ? head + look.paint(TerminalCapabilities.Ink.BOLD, kind) + ": " + line
+                            ? head
+                                    + terminal.paint(TerminalCapabilities.Ink.BOLD, kind)
+                                    + ": "
+                                    + line
                             : more + line);
         }
         return lines;
     }
 
     private String oneLine(String text) {
-        return look.safe(text.replace('\n', ' ').replace('\r', ' ').replace('\t', ' '));
+        return terminal.safe(text.replace('\n', ' ').replace('\r', ' ').replace('\t', ' '));
     }
 }

@@ -7,42 +7,44 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Finds what someone probably meant by a name that does not exist: the names at the smallest
- * optimal string alignment distance (insert, delete, change one character, swap two neighbours).
- * Case and the choice between {@code -}, {@code _} and nothing count for little: {@code RetryDelay}
- * finds {@code retry_delay}.
+ * Suggests corrections for an unknown name, by optimal string alignment distance (insertions,
+ * deletions, substitutions and adjacent transpositions). Case, {@code -} and {@code _} are ignored,
+ * so {@code RetryDelay} finds {@code retry_delay}.
  */
 public final class DidYouMean {
-    private static final int LONGEST = 100;
+    private static final int MAX_NAME_LENGTH = 100;
 
     private DidYouMean() {}
 
     private record Near(String name, int distance) {}
 
-    /** The best guess, if any name is close enough to be one. */
+    /** Returns the best suggestion, if any name is close enough. */
     public static Optional<String> closest(String wrong, Collection<String> names) {
         return closest(wrong, names, 1).stream().findFirst();
     }
 
-    /** Up to {@code most} guesses, best first; equally good ones in the order of the alphabet. */
-    public static List<String> closest(String wrong, Collection<String> names, int most) {
-        if (wrong.isEmpty() || wrong.length() > LONGEST) {
+    /** Returns up to {@code limit} suggestions, best first; ties are sorted alphabetically. */
+    public static List<String> closest(String wrong, Collection<String> names, int limit) {
+        if (wrong.isEmpty() || wrong.length() > MAX_NAME_LENGTH) {
             return List.of();
         }
         String folded = fold(wrong);
         int allowed = folded.length() <= 2 ? 1 : folded.length() <= 5 ? 2 : folded.length() / 3 + 1;
         return names.stream()
                 .distinct()
-                .filter(name -> !name.equals(wrong) && name.length() <= LONGEST)
+                .filter(name -> !name.equals(wrong) && name.length() <= MAX_NAME_LENGTH)
                 .map(name -> new Near(name, distance(folded, fold(name), allowed)))
-                .filter(near -> near.distance <= allowed && shares(folded, near))
+                .filter(near -> near.distance <= allowed && isSimilar(folded, near))
                 .sorted(Comparator.comparingInt(Near::distance).thenComparing(Near::name))
-                .limit(most)
+                .limit(limit)
                 .map(Near::name)
                 .toList();
     }
 
-    /** {@code did you mean `x`?}, or {@code did you mean `x` or `y`?}; empty without a guess. */
+    /**
+     * Returns {@code did you mean `x`?} or {@code did you mean `x` or `y`?}; empty if there is no
+     * suggestion.
+     */
     public static Optional<String> question(String wrong, Collection<String> names) {
         List<String> found = closest(wrong, names, 2);
         return found.isEmpty()
@@ -54,8 +56,8 @@ public final class DidYouMean {
                                 + "?");
     }
 
-    /** Two short names that have nothing in common are not a typo of each other. */
-    private static boolean shares(String folded, Near near) {
+    /** Rejects short names that are within the distance limit but have little in common. */
+    private static boolean isSimilar(String folded, Near near) {
         int longest = Math.max(folded.length(), fold(near.name).length());
         return near.distance == 0 || (near.distance * 2 <= longest && near.distance < longest);
     }
@@ -64,10 +66,10 @@ public final class DidYouMean {
         return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "").replace(" ", "");
     }
 
-    /** The distance, or some number above {@code most} as soon as that is certain. */
-    static int distance(String a, String b, int most) {
-        if (Math.abs(a.length() - b.length()) > most) {
-            return most + 1;
+    /** Returns the distance, or any value above {@code limit} once it is known to exceed it. */
+    static int distance(String a, String b, int limit) {
+        if (Math.abs(a.length() - b.length()) > limit) {
+            return limit + 1;
         }
         int[] older = new int[b.length() + 1];
         int[] last = new int[b.length() + 1];
@@ -89,8 +91,8 @@ public final class DidYouMean {
                 }
                 best = Math.min(best, row[j]);
             }
-            if (best > most) {
-                return most + 1;
+            if (best > limit) {
+                return limit + 1;
             }
             int[] spare = older;
             older = last;

@@ -6,52 +6,50 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only checked exception of the project: something that the user asked for did not happen.
+ * The project's only checked exception: an operation that the user requested did not succeed.
  *
- * <p>It carries what failed, why, what to do about it, and the evidence (the last lines of a
- * program's output, a unit's journal), each apart, so that a view can lay them out and a test can
- * ask for one of them. What is wrong with a user's <em>files</em> is a {@link Diagnostic}, not a
- * failure.
+ * <p>The summary, cause, suggested fix and evidence (such as the last lines of a program's output
+ * or a unit's journal) are separate fields, so that views can lay them out and tests can check them
+ * individually. A problem in the user's <em>files</em> is a {@link Diagnostic} instead.
  */
 public final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * The meaning of a failure for the caller; each kind has one exit code, given by the command
-     * line.
-     */
+    /** The category of a failure. The command line maps each kind to an exit code. */
     public enum Kind {
-        /** The command was called wrongly: an unknown name, a value out of range. */
+        /** Incorrect command-line usage, such as an unknown name or a value out of range. */
         USAGE,
-        /** A file that the user gave cannot be used as it is. */
+        /** An input file is invalid. */
         INVALID,
-        /** Not done, on purpose or for want of something, and nothing was touched. */
+        /**
+         * The operation was refused, by policy or for a missing prerequisite. Nothing was changed.
+         */
         REFUSED,
         /**
-         * A host cannot be reached, refuses the login, is not the host that it was, or was lost in
-         * the middle of a task. What was begun on it then stands in the help.
+         * A host is unreachable, denies the login, has a changed host key, or was lost during a
+         * task. In the last case, the help describes what had been started on it.
          */
         UNREACHABLE,
-        /** Somebody else is at work there. */
+        /** Another run holds the host's lock. */
         LOCKED,
-        /** The world is no longer what the plan saw; nothing was touched. */
+        /** The hosts no longer match the plan. Nothing was changed. */
         STALE,
-        /** Begun without success; there was nothing to roll back. */
+        /** The operation failed, and there was nothing to roll back. */
         FAILED,
-        /** Begun without success; all that was begun has been rolled back. */
+        /** The operation failed and was fully rolled back. */
         PUT_BACK,
-        /** Begun without success, and not rolled back: manual action is needed. */
+        /** The operation failed and was not rolled back; manual action is needed. */
         STUCK,
         /** Stopped on request, at a safe point. */
         INTERRUPTED,
     }
 
     /**
-     * Why something failed, for code to decide on. Each layer has an enum of its own reasons and
-     * assigns them where it first sees the error. The texts of a failure are for people only.
+     * A machine-readable cause. Each layer defines its own enum of reasons and assigns one where it
+     * first sees the error. Code must never decide on a failure's text.
      */
     public interface Reason extends Serializable {
-        /** Nobody has classified the failure. It is never evidence for anything. */
+        /** An unclassified failure. No conclusion may be drawn from it. */
         Reason UNKNOWN = Unclassified.UNKNOWN;
     }
 
@@ -83,7 +81,7 @@ public final class Failure extends Exception {
         this.evidence = new ArrayList<>(evidence);
     }
 
-    /** A failure of which only {@code what} is known so far; the methods below add the rest. */
+    /** Creates a failure with only a summary; the methods below add the other fields. */
     public static Failure of(Kind kind, String what) {
         return new Failure(kind, Reason.UNKNOWN, what, "", "", List.of(), null);
     }
@@ -96,7 +94,10 @@ public final class Failure extends Exception {
         return new Failure(kind, reason, what, why, help, evidence, getCause());
     }
 
-    /** The lines that show it, oldest first; never a stack trace, never a secret. */
+    /**
+     * Returns a copy with supporting output lines, oldest first. They must not contain stack traces
+     * or secrets.
+     */
     public Failure evidence(List<String> evidence) {
         return new Failure(kind, reason, what, why, help, evidence, getCause());
     }
@@ -129,17 +130,17 @@ public final class Failure extends Exception {
         return why.isEmpty() ? what : what + ": " + why;
     }
 
-    /** One sentence without a full stop: what did not happen. */
+    /** Returns the summary: one sentence without a full stop. */
     public String what() {
         return what;
     }
 
-    /** The explanation as far as it is known; empty where {@link #what} says it all. */
+    /** Returns the cause, if known; empty if {@link #what} is sufficient. */
     public String why() {
         return why;
     }
 
-    /** The next thing to do, best as a command; empty where there is nothing to say. */
+    /** Returns the suggested next step, ideally a command; may be empty. */
     public String help() {
         return help;
     }

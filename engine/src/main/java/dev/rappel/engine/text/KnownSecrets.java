@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Every secret that has come to light in this process so far, so that any text can be masked before
- * it is shown or written. Safe for many threads.
+ * All secrets that this process has seen so far, for masking text before it is printed or written.
+ * Thread-safe.
  */
 public final class KnownSecrets {
     private final Set<String> known = ConcurrentHashMap.newKeySet();
     private volatile SecretMasker masker = new SecretMasker(List.of());
 
-    /** Masks a text from now on, also as it stands in JSON and in YAML's double quotes. */
+    /** Registers a secret, along with its escaped form in JSON and double-quoted YAML. */
     public void add(String secret) {
         String quoted = secret.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
         if (known.addAll(List.of(secret, quoted))) {
@@ -30,7 +30,9 @@ public final class KnownSecrets {
         return masker.findsSecretIn(text);
     }
 
-    /** The same failure as it can be shown: what programs printed may hold secrets. */
+    /**
+     * Returns a masked copy of a failure, whose evidence may contain secrets from program output.
+     */
     public Failure mask(Failure failure) {
         Failure masked =
                 Failure.of(failure.kind(), mask(failure.what()))

@@ -2,11 +2,14 @@ package dev.rappel.engine.text;
 
 import java.util.Locale;
 
-/** Numbers as people say them, for titles and notes. */
+/** Formats quantities for messages. */
 public final class QuantityText {
     private QuantityText() {}
 
-    /** {@code 16 MiB}, {@code 1536 bytes}: the largest unit that divides it. */
+    /**
+     * Formats an exact size in the largest unit that divides it: {@code 16 MiB}, {@code 1536
+     * bytes}.
+     */
     public static String bytes(long bytes) {
         if (bytes >= 1L << 30 && bytes % (1L << 30) == 0) {
             return (bytes >> 30) + " GiB";
@@ -18,7 +21,7 @@ public final class QuantityText {
         return count(bytes, "byte");
     }
 
-    /** {@code 12 bytes}, {@code 3.4 kB}: rounded. */
+    /** Formats a rounded size: {@code 12 bytes}, {@code 3.4 kB}. */
     public static String size(long bytes) {
         if (bytes < 1000) {
             return bytes == 1 ? "1 byte" : bytes + " bytes";
@@ -36,7 +39,7 @@ public final class QuantityText {
                 + units[unit];
     }
 
-    /** {@code 1 error}, {@code 3 errors}. */
+    /** Formats a count with its noun: {@code 1 error}, {@code 3 errors}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces secrets in any text: the last guard in front of a log or a program's output, for secrets
- * that left their type on the way through another program. Of a secret of several lines each line
- * is replaced by itself, because programs print them apart.
+ * Masks secrets in arbitrary text. This is the last line of defence for secrets that lost their
+ * type by passing through another program. Each line of a multi-line secret is also masked
+ * separately, because programs may print them separately.
  *
- * <p>Texts shorter than {@value #SHORTEST} characters are left: replacing each {@code 1} in a log
- * would hide the log, and show the secret by where the holes are.
+ * <p>Secrets shorter than {@value #SHORTEST} characters are not masked: replacing every {@code 1}
+ * would make a log unreadable and reveal the secret through the gaps.
  */
 public final class SecretMasker {
     public static final String MASK = "••••••";

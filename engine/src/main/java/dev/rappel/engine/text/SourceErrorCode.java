@@ -1,6 +1,6 @@
 package dev.rappel.engine.text;
 
-/** Mistakes in a file that show before its meaning matters: R0101 to R0109. */
+/** Errors in reading or decoding a file, before it is parsed: R0101 to R0109. */
 public enum SourceErrorCode implements DiagnosticCode {
     FILE_MISSING("R0101"),
     NOT_A_FILE("R0102"),

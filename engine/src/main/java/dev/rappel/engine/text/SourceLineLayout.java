@@ -6,16 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One line of a source as a terminal shows it: which cells each of its characters takes. A tab
- * reaches to the next multiple of four; an East Asian wide character and an emoji take two cells, a
- * combining one none; what cannot or must not be shown is named or masked.
+ * Maps the characters of a source line to terminal cells. Tabs advance to the next multiple of
+ * four, wide characters and emoji take two cells, and combining marks take none. Unprintable
+ * characters are escaped and secrets are masked.
  */
 final class SourceLineLayout {
     static final String MASK = "••••••";
     private static final int TAB = 4;
     private static final Pattern CLUSTER = Pattern.compile("\\X");
 
-    /** A character with all that combines with it, and the cells before it. */
+    /** A grapheme cluster and its starting column. */
     private record Glyph(int offset, int column, String shown, int width) {}
 
     private final List<Glyph> glyphs = new ArrayList<>();
@@ -25,7 +25,7 @@ final class SourceLineLayout {
     /**
      * @param start the offset of the line in its source
      */
-    SourceLineLayout(SourceText source, int start, String line, TerminalCapabilities look) {
+    SourceLineLayout(SourceText source, int start, String line, TerminalCapabilities terminal) {
         length = line.length();
         int column = 0;
         boolean hidden = false;
@@ -35,12 +35,12 @@ final class SourceLineLayout {
             String text = cluster.group();
             Glyph glyph;
             if (source.isHidden(start + at)) {
-                String mask = look.canEncode(MASK) ? MASK : "******";
+                String mask = terminal.canEncode(MASK) ? MASK : "******";
                 glyph = new Glyph(at, column, hidden ? "" : mask, hidden ? 0 : mask.length());
                 hidden = true;
             } else {
                 hidden = false;
-                glyph = glyph(at, column, text, look);
+                glyph = glyph(at, column, text, terminal);
             }
             glyphs.add(glyph);
             column += glyph.width;
@@ -49,12 +49,12 @@ final class SourceLineLayout {
         width = column;
     }
 
-    private static Glyph glyph(int at, int column, String text, TerminalCapabilities look) {
+    private static Glyph glyph(int at, int column, String text, TerminalCapabilities terminal) {
         int c = text.codePointAt(0);
         if (c == '\t') {
             int gap = TAB - column % TAB;
             return new Glyph(at, column, " ".repeat(gap), gap);
-        } else if (TerminalCapabilities.isNamed(c) || !look.canEncode(text)) {
+        } else if (TerminalCapabilities.isNamed(c) || !terminal.canEncode(text)) {
             StringBuilder named = new StringBuilder();
             text.codePoints().forEach(p -> named.append(TerminalCapabilities.named(p)));
             return new Glyph(at, column, named.toString(), named.length());
@@ -67,7 +67,7 @@ final class SourceLineLayout {
         return cluster.indexOf('\ufe0f') > 0 ? 2 : width;
     }
 
-    /** The number of cells that a text takes when it is printed as it is. */
+    /** Returns the width of unescaped text in cells. */
     static int width(String text) {
         Matcher cluster = CLUSTER.matcher(text);
         int sum = 0;
@@ -81,7 +81,7 @@ final class SourceLineLayout {
         return width;
     }
 
-    /** The cell at which the character with this offset in the line begins. */
+    /** Returns the starting column of the character at this offset in the line. */
     int column(int offset) {
         if (offset >= length) {
             return width + (offset - length);
@@ -96,7 +96,7 @@ final class SourceLineLayout {
         return column;
     }
 
-    /** The cell after the last one of what ends before this offset. */
+    /** Returns the column just after the text that ends at this offset. */
     int endColumn(int offset) {
         for (Glyph glyph : glyphs) {
             if (glyph.offset >= offset) {
@@ -106,7 +106,7 @@ final class SourceLineLayout {
         return width;
     }
 
-    /** The text in the cells from one up to another; a character that is cut is left out. */
+    /** Returns the text in a range of columns, omitting partially covered characters. */
     String shown(int from, int to) {
         StringBuilder text = new StringBuilder();
         for (Glyph glyph : glyphs) {

@@ -1,8 +1,8 @@
 package dev.rappel.engine.text;
 
 /**
- * A piece of a {@link SourceText}, from {@code start} up to but without {@code end}, both UTF-16
- * offsets. An empty span is a point between two characters.
+ * A range of a {@link SourceText} in UTF-16 offsets, from {@code start} (inclusive) to {@code end}
+ * (exclusive). An empty span is a position between two characters.
  */
 public record SourceSpan(SourceText source, int start, int end) {
     public SourceSpan {
@@ -37,7 +37,7 @@ public record SourceSpan(SourceText source, int start, int end) {
         return source.name() + ":" + line() + ":" + column();
     }
 
-    /** A part of this span, by offsets from its own start; for positions inside a scalar. */
+    /** Returns a subspan by offsets relative to this span, for positions inside a scalar. */
     public SourceSpan part(int from, int to) {
         return new SourceSpan(source, start + from, start + to);
     }

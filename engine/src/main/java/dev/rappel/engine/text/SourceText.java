@@ -6,18 +6,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 
 /**
- * A text that a user wrote, with the name by which they know it (a path as they typed it, {@code
- * -e}, {@code <stdin>}).
+ * User input with its display name (a path as typed, {@code -e} or {@code <stdin>}).
  *
- * <p>Offsets are UTF-16 indices into {@link #text}. Lines end with LF, CR LF or CR; lines and
- * columns count from 1, and columns count code points, as editors do.
+ * <p>Offsets are UTF-16 indices into {@link #text}. Lines end with LF, CR LF or CR. Lines and
+ * columns start at 1, and columns count code points, as in editors.
  */
 public final class SourceText {
     private final String name;
     private final String text;
     private final int[] lineStarts;
 
-    /** The secrets, by start and end; diagnostics that show their lines mask them. */
+    /** The ranges of secrets, as start to end offset. Diagnostics mask them. */
     private final NavigableMap<Integer, Integer> hidden = new ConcurrentSkipListMap<>();
 
     public SourceText(String name, String text) {
@@ -46,7 +45,7 @@ public final class SourceText {
         return text;
     }
 
-    /** Marks a piece of this text as secret: no diagnostic shows it. */
+    /** Marks a range as secret, so that diagnostics mask it. */
     public void hide(int start, int end) {
         if (end > start) {
             hidden.merge(start, end, Math::max);
@@ -69,21 +68,19 @@ public final class SourceText {
         return lineStarts.length;
     }
 
-    /**
-     * The line, from 1, that holds this offset; an offset at the very end belongs to the last line.
-     */
+    /** Returns the 1-based line of an offset. The end of the text belongs to the last line. */
     public int line(int offset) {
         int found = Arrays.binarySearch(lineStarts, offset);
         return found >= 0 ? found + 1 : -found - 1;
     }
 
-    /** The column, from 1, of this offset in its line, in code points. */
+    /** Returns the 1-based column of an offset, in code points. */
     public int column(int offset) {
         int start = lineStarts[line(offset) - 1];
         return text.codePointCount(start, Math.min(offset, text.length())) + 1;
     }
 
-    /** A line by its number, from 1, without its line break. */
+    /** Returns a line by its 1-based number, without the line break. */
     public String lineText(int line) {
         int start = lineStarts[line - 1];
         int end = line < lineStarts.length ? lineStarts[line] : text.length();
@@ -93,17 +90,17 @@ public final class SourceText {
         return text.substring(start, end);
     }
 
-    /** The offset at which a line begins; lines count from 1. */
+    /** Returns the start offset of a line, by its 1-based number. */
     public int lineStart(int line) {
         return lineStarts[line - 1];
     }
 
-    /** The whole of this text as a span. */
+    /** Returns a span that covers the entire text. */
     public SourceSpan all() {
         return new SourceSpan(this, 0, text.length());
     }
 
-    /** A piece of this text, from {@code start} up to but without {@code end}. */
+    /** Returns the span from {@code start} (inclusive) to {@code end} (exclusive). */
     public SourceSpan span(int start, int end) {
         return new SourceSpan(this, start, end);
     }

@@ -18,27 +18,31 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads a user's file to a {@link SourceText}. Whatever is wrong with the file is a diagnostic;
- * nothing is thrown. Only regular files are opened (a pipe or a terminal could wait for ever), and
- * what a shell puts in the place of {@code <(command)}, only UTF-8 is taken, and no more than the
- * limit is ever in memory.
+ * Reads a UTF-8 file into a {@link SourceText}, reporting problems as diagnostics instead of
+ * throwing. It opens only regular files and process substitutions ({@code <(command)}), because
+ * other pipes and terminals could block forever. It never reads beyond the size limit.
  */
 public final class SourceTextReader {
-    /** 16 MiB: about a hundred times the inventory of 10 000 hosts with a few variables each. */
+    /**
+     * 16 MiB, about a hundred times the size of an inventory of 10,000 hosts with a few variables
+     * each.
+     */
     public static final long DEFAULT_LIMIT = 16L << 20;
 
-    /** The folder of a process's open files. */
-    private static final Path OPEN = Path.of("/dev/fd");
+    /** The directory of this process's file descriptors. */
+    private static final Path FD_DIRECTORY = Path.of("/dev/fd");
 
-    /** The bits of a file's mode that tell its kind, and their value for a pipe. */
-    private static final int KIND = 0170000;
+    /**
+     * The file type mask of a mode (S_IFMT); the next constant is its value for a pipe (S_IFIFO).
+     */
+    private static final int FILE_TYPE_MASK = 0170000;
 
     private static final int PIPE = 0010000;
 
     private final long limit;
 
     /**
-     * @param limit the largest file to be read, in bytes
+     * @param limit the maximum file size in bytes
      */
     public SourceTextReader(long limit) {
         this.limit = limit;
@@ -48,14 +52,14 @@ public final class SourceTextReader {
         this(DEFAULT_LIMIT);
     }
 
-    /** Reads a file under the name by which the user knows it. */
+    /** Reads a file, using {@code name} in diagnostics. */
     public Optional<SourceText> read(Path file, String name, DiagnosticCollector problems) {
         try {
             if (!Files.exists(file)) {
                 problems.add(missing(file, name));
                 return Optional.empty();
             }
-            if (!Files.isRegularFile(file) && !isOfShell(file)) {
+            if (!Files.isRegularFile(file) && !isProcessSubstitution(file)) {
                 problems.add(notAFile(file, name));
                 return Optional.empty();
             }
@@ -66,7 +70,7 @@ public final class SourceTextReader {
             if (bytes.length > limit) {
                 problems.add(
                         Diagnostic.error(SourceErrorCode.TOO_LARGE, name + " is too large")
-                                .note("files of up to " + QuantityText.bytes(limit) + " are read"));
+                                .note("the size limit is " + QuantityText.bytes(limit)));
                 return Optional.empty();
             }
             return decode(bytes, name, problems);
@@ -89,7 +93,7 @@ public final class SourceTextReader {
         return read(file, file.toString(), problems);
     }
 
-    /** Makes a source of bytes that did not come from a file, such as standard input. */
+    /** Decodes bytes that did not come from a file, such as standard input. */
     public Optional<SourceText> decode(byte[] bytes, String name, DiagnosticCollector problems) {
         Optional<String> other = otherEncoding(bytes);
         if (other.isPresent()) {
@@ -117,7 +121,7 @@ public final class SourceTextReader {
         return AllowedCharacters.check(source, problems) ? Optional.of(source) : Optional.empty();
     }
 
-    /** The place is shown in the text up to the bad byte, which itself cannot be shown. */
+    /** Reports an invalid byte, showing a replacement character in its place. */
     private static Diagnostic invalid(byte[] bytes, int at, String before, String name) {
         int end = at;
         while (end < bytes.length && end - at < 80 && bytes[end] != '\n') {
@@ -131,7 +135,8 @@ public final class SourceTextReader {
         SourceText shown = new SourceText(name, before + visible(rest));
         return Diagnostic.error(
                         SourceErrorCode.NOT_UTF8,
-                        String.format(Locale.ROOT, "byte 0x%02X is not UTF-8", bytes[at] & 0xff),
+                        String.format(
+                                Locale.ROOT, "byte 0x%02X is not valid UTF-8", bytes[at] & 0xff),
                         shown.span(before.length(), before.length() + 1))
                 .label(String.format(Locale.ROOT, "byte %d of the file", at + 1))
                 .help(
@@ -152,7 +157,9 @@ public final class SourceTextReader {
         return shown.isEmpty() ? "\ufffd" : shown;
     }
 
-    /** A byte-order mark says so; without one, the zero bytes of Latin letters do. */
+    /**
+     * Detects UTF-16 and UTF-32 by their byte order mark, or by the zero bytes in Latin letters.
+     */
     private static Optional<String> otherEncoding(byte[] b) {
         if (startsWith(b, 0xff, 0xfe, 0, 0)) {
             return Optional.of("UTF-32LE");
@@ -186,34 +193,38 @@ public final class SourceTextReader {
         return true;
     }
 
-    /** Whether it is one that this process has open, as a shell names it. */
+    /** Whether the path names a file descriptor of this process, as a shell passes it. */
     public static boolean isOpen(Path file) {
-        return file.startsWith(OPEN);
+        return file.startsWith(FD_DIRECTORY);
     }
 
-    /** Whether it is a pipe that was open before we began: it ends when its command does. */
-    private static boolean isOfShell(Path file) throws IOException {
-        return isOpen(file) && ((Integer) Files.getAttribute(file, "unix:mode") & KIND) == PIPE;
+    /** Whether the path is an inherited pipe, which reaches EOF when its writer exits. */
+    private static boolean isProcessSubstitution(Path file) throws IOException {
+        return isOpen(file)
+                && ((Integer) Files.getAttribute(file, "unix:mode") & FILE_TYPE_MASK) == PIPE;
     }
 
     private static Diagnostic missing(Path file, String name) {
         Diagnostic missing =
                 Diagnostic.error(SourceErrorCode.FILE_MISSING, name + " does not exist");
         if (isOpen(file)) {
-            return missing.note("what a shell makes of `<(command)` is there for one command only")
-                    .help("for a plan that is run later, write it to a file first");
+            return missing.note(
+                            "a process substitution, `<(command)`, exists only for the duration of one command")
+                    .help("to run the plan later, write the output to a file first");
         }
-        Path folder = file.toAbsolutePath().getParent();
+        Path directory = file.toAbsolutePath().getParent();
         Path last = file.getFileName();
-        if (folder == null || last == null) {
+        if (directory == null || last == null) {
             return missing;
         }
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(directory)) {
             Path given = file.getParent();
             return missing.note(
-                    "the folder " + (given == null ? folder : given) + " does not exist either");
+                    "the directory "
+                            + (given == null ? directory : given)
+                            + " does not exist either");
         }
-        try (Stream<Path> siblings = Files.list(folder)) {
+        try (Stream<Path> siblings = Files.list(directory)) {
             List<String> names =
                     siblings.limit(10_000).map(p -> String.valueOf(p.getFileName())).toList();
             return DidYouMean.closest(last.toString(), names)
@@ -226,14 +237,14 @@ public final class SourceTextReader {
 
     private static Diagnostic notAFile(Path file, String name) {
         return Files.isDirectory(file)
-                ? Diagnostic.error(SourceErrorCode.NOT_A_FILE, name + " is a folder, not a file")
+                ? Diagnostic.error(SourceErrorCode.NOT_A_FILE, name + " is a directory, not a file")
                 : Diagnostic.error(SourceErrorCode.NOT_A_FILE, name + " is not a regular file")
-                        .note("a device or a pipe could make the reading wait for ever")
+                        .note("reading from a device or a pipe could block forever")
                         .help("write its contents to a file first");
     }
 
     private static String reason(IOException e) {
         String message = e.getMessage();
-        return message == null ? "the system gives no reason" : message;
+        return message == null ? "unknown I/O error" : message;
     }
 }

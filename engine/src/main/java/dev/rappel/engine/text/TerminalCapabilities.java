@@ -6,18 +6,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * The capabilities of the place where text is printed.
+ * The capabilities of an output device.
  *
- * @param colour whether it understands ANSI colours
- * @param charset what its bytes mean; characters that it lacks are printed by their numbers
- * @param width how many cells a line has
+ * @param colour whether it supports ANSI colours
+ * @param charset its encoding; characters that it cannot encode are escaped
+ * @param width the line width in cells
  */
 public record TerminalCapabilities(boolean colour, Charset charset, int width) {
     /** The capabilities of files and tests: no colour, UTF-8, 100 cells. */
     public static final TerminalCapabilities PLAIN =
             new TerminalCapabilities(false, StandardCharsets.UTF_8, 100);
 
-    /** The meaning of a piece of text, which decides its colour; it never hangs on that alone. */
+    /** The semantic style of a piece of text. Colour is never the only indicator of meaning. */
     public enum Ink {
         ERROR("1;31"),
         WARNING("1;33"),
@@ -53,14 +53,14 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
 
     public boolean canEncode(String text) {
         if (text.length() == 1 && text.charAt(0) < 0x80) {
-            // Every charset that a terminal speaks has ASCII, and most of a line is that.
+            // Fast path: every terminal charset includes ASCII.
             return true;
         }
         CharsetEncoder encoder = charset.newEncoder();
         return encoder.canEncode(text);
     }
 
-    /** The number of cells that a text takes when it is printed as it is. */
+    /** Returns the width of unescaped text in cells. */
     public static int cells(String text) {
         return text.chars().allMatch(c -> c >= 0x20 && c < 0x7f)
                 ? text.length()
@@ -68,8 +68,8 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
     }
 
     /**
-     * The text without anything that would drive a terminal, change its direction or be lost: such
-     * characters are named. Line breaks are kept.
+     * Escapes control characters, bidirectional controls and characters that cannot be encoded.
+     * Line breaks are preserved.
      */
     public String safe(String text) {
         if (text.chars().allMatch(c -> (c >= 0x20 && c < 0x7f) || c == '\n')) {

@@ -1,12 +1,13 @@
 /**
- * Users' files as text with positions, and the diagnostics about them.
+ * Source text with positions, and diagnostics about it.
  *
- * <p>Holds {@link dev.rappel.engine.text.SourceText} and {@link dev.rappel.engine.text.SourceSpan}
- * (text with positions), {@link dev.rappel.engine.text.Diagnostic} with its printers, did-you-mean,
- * and the one checked exception of the house, {@link dev.rappel.engine.text.Failure}.
+ * <p>Contains {@link dev.rappel.engine.text.SourceText} and {@link
+ * dev.rappel.engine.text.SourceSpan}, {@link dev.rappel.engine.text.Diagnostic} with its printers,
+ * did-you-mean suggestions, and the project's only checked exception, {@link
+ * dev.rappel.engine.text.Failure}.
  *
- * <p>Must not know YAML, inventories, playbooks, hosts or terminals: it is the ground floor and
- * uses no other room.
+ * <p>This is the lowest layer and depends on no other package. It must not refer to YAML,
+ * inventories, playbooks, hosts or terminals.
  */
 @NullMarked
 package dev.rappel.engine.text;

@@ -36,14 +36,14 @@ final class ConnectionCacheTest {
     }
 
     @Test
-    void the_same_thing_is_made_once() throws Exception {
+    void an_entry_is_created_once() throws Exception {
         assertThat(line("pid 1")).isSameAs(line("pid 1"));
         assertThat(made).isEqualTo(1);
         assertThat(ended).isEmpty();
     }
 
     @Test
-    void what_is_kept_is_found_without_a_word_of_what_it_was_made_of() throws Exception {
+    void find_ignores_the_inputs() throws Exception {
         assertThat(kept.find("line", Line.class)).isEmpty();
         Line first = line("pid 1");
         assertThat(kept.find("line", Line.class)).contains(first);
@@ -52,14 +52,14 @@ final class ConnectionCacheTest {
     }
 
     @Test
-    void a_thing_of_something_else_takes_its_place_and_the_old_one_ends() throws Exception {
+    void changed_inputs_replace_and_close_the_entry() throws Exception {
         Line first = line("pid 1");
         assertThat(line("pid 2")).isNotSameAs(first);
         assertThat(ended).containsExactly("pid 1");
     }
 
     @Test
-    void a_thing_that_works_no_longer_is_made_anew() throws Exception {
+    void an_unusable_entry_is_recreated() throws Exception {
         Line first = line("pid 1");
         first.works = false;
         assertThat(line("pid 1")).isNotSameAs(first);
@@ -67,7 +67,7 @@ final class ConnectionCacheTest {
     }
 
     @Test
-    void what_could_not_be_made_is_tried_again_by_the_next_one() throws Exception {
+    void a_failed_creation_is_retried() throws Exception {
         assertThatThrownBy(() ->
                         kept.get(
                                 "line",
@@ -82,7 +82,7 @@ final class ConnectionCacheTest {
     }
 
     @Test
-    void all_of_it_ends_with_the_connection_and_is_made_anew_with_the_next() throws Exception {
+    void entries_are_closed_with_the_connection_and_recreated() throws Exception {
         Line first = line("pid 1");
         kept.close();
         assertThat(ended).containsExactly("pid 1");
@@ -90,8 +90,7 @@ final class ConnectionCacheTest {
     }
 
     @Test
-    void what_is_kept_can_be_let_go_while_something_is_being_made_for_the_next_connection()
-            throws Exception {
+    void release_does_not_wait_for_an_entry_being_created() throws Exception {
         Line old = line("pid 1");
         CountDownLatch making = new CountDownLatch(1);
         CountDownLatch connected = new CountDownLatch(1);

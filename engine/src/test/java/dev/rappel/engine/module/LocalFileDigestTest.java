@@ -47,13 +47,13 @@ final class LocalFileDigestTest {
     }
 
     @Test
-    void a_file_that_may_still_be_written_to_is_not_noted() throws Exception {
+    void a_recently_modified_file_is_not_cached() throws Exception {
         assertThat(LocalFileDigest.of(file, notes, Instant.now())).isEqualTo(Sha256.of(file));
         assertThat(notes).doesNotExist();
     }
 
     @Test
-    void a_torn_note_does_not_count() throws Exception {
+    void a_truncated_cache_entry_is_ignored() throws Exception {
         String sha256 = later();
         Path note = note();
         Files.writeString(note, Files.readString(note).substring(0, 80));
@@ -61,7 +61,7 @@ final class LocalFileDigestTest {
     }
 
     @Test
-    void where_nothing_can_be_noted_the_file_is_read() throws Exception {
+    void an_unwritable_cache_is_ignored() throws Exception {
         Files.createFile(notes);
         assertThat(later()).isEqualTo(Sha256.of(file));
     }

@@ -206,7 +206,7 @@ final class ModuleContractTest {
     }
 
     @Test
-    void the_way_back_leads_to_what_was_there_also_twice_and_also_from_halfway() throws Exception {
+    void rollback_is_idempotent_and_handles_a_partial_change() throws Exception {
         for (Optional<String> first : List.of(Optional.of("old"), Optional.<String>empty())) {
             host.files.clear();
             first.ifPresent(word -> host.files.put("/w", word));
@@ -228,7 +228,7 @@ final class ModuleContractTest {
     }
 
     @Test
-    void what_is_not_allowed_is_said_and_not_done() {
+    void a_forbidden_change_is_blocked() {
         ModuleCall<WordArguments> call = ModuleCall.of(new WordArguments("/w", ""));
         assertThat(module.diff(new Standing(Optional.empty()), call))
                 .isInstanceOf(Change.Blocked.class);
@@ -244,7 +244,7 @@ final class ModuleContractTest {
     }
 
     @Test
-    void a_spec_tells_its_arguments_results_and_facts() {
+    void a_spec_lists_its_arguments_results_and_facts() {
         ModuleSpec<?> spec = module.spec();
         assertThat(spec.arguments())
                 .extracting(DeclaredArgument::name)
@@ -286,6 +286,6 @@ final class ModuleContractTest {
                                 List.of(
                                         source("one", WordModule.SPEC),
                                         source("other", WordModule.SPEC))))
-                .hasMessage("module \"word\" is brought by one and again by other");
+                .hasMessage("module \"word\" is provided by both one and other");
     }
 }

@@ -18,13 +18,13 @@ final class NativeCryptoTest {
 
     /** Nobody names a provider where snapshots are decrypted and files are hashed. */
     @Test
-    void large_amounts_are_its_work_for_everyone() throws Exception {
+    void bulk_algorithms_use_conscrypt_throughout_the_jvm() throws Exception {
         assertThat(MessageDigest.getInstance("SHA-256").getProvider()).isSameAs(conscrypt);
         assertThat(Cipher.getInstance("AES/GCM/NoPadding").getProvider()).isSameAs(conscrypt);
     }
 
     @Test
-    void all_else_stays_with_the_virtual_machine() throws Exception {
+    void other_algorithms_use_the_jdk() throws Exception {
         assertThat(MessageDigest.getInstance("SHA-1").getProvider()).isNotSameAs(conscrypt);
         assertThat(Cipher.getInstance("AES/CBC/NoPadding").getProvider()).isNotSameAs(conscrypt);
     }

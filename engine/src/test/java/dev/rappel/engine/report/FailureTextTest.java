@@ -27,7 +27,7 @@ final class FailureTextTest {
     }
 
     @Test
-    void leaves_out_what_there_is_none_of_and_what_would_drive_a_terminal() {
+    void omits_empty_parts_and_control_characters() {
         assertThat(text.lines("rappel: ", Failure.of(Failure.Kind.USAGE, "no \033[2Jlab")))
                 .singleElement()
                 .asString()

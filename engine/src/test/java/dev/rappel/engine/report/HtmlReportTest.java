@@ -32,19 +32,19 @@ final class HtmlReportTest {
     }
 
     @Test
-    void text_of_users_stays_text() throws Exception {
+    void user_text_is_escaped() throws Exception {
         assertThat(report("<b>&\\\"x")).contains("&lt;b&gt;&amp;&quot;x").doesNotContain("<b>");
     }
 
     @Test
-    void a_change_names_the_hosts_on_which_it_did_not_stay() throws Exception {
+    void a_change_names_the_hosts_where_it_was_rolled_back() throws Exception {
         assertThat(report("etcd2"))
                 .contains("<code>/usr/local/bin/etcd</code>  3.5.33 → 3.4.45")
                 .contains("rolled back on etcd3");
     }
 
     @Test
-    void nothing_comes_from_elsewhere() throws Exception {
+    void the_page_has_no_external_references() throws Exception {
         assertThat(report("etcd2")).doesNotContain("src=", "href=", "<script", "url(");
     }
 }

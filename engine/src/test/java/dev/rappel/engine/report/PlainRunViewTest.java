@@ -52,7 +52,7 @@ final class PlainRunViewTest {
     }
 
     @Test
-    void whoever_answers_first_hosts_of_a_task_stand_in_the_order_of_their_batch() {
+    void hosts_are_printed_in_batch_order() {
         begins();
         starts(0);
         end(0, "h3");
@@ -69,7 +69,7 @@ final class PlainRunViewTest {
     }
 
     @Test
-    void what_was_done_at_length_on_one_host_is_not_told_again_for_the_next() {
+    void a_long_description_is_not_repeated_for_the_next_host() {
         String reasons = "+ logger=zap (the default of before)".repeat(5);
         Act act = Act.quiet(Act.Kind.CHANGE, "/etc/one.conf", reasons);
         for (String host : BATCH.subList(0, 2)) {
@@ -84,7 +84,7 @@ final class PlainRunViewTest {
         assertThat(written())
                 .containsExactly(
                         "✓ h1 task 0: /etc/one.conf " + reasons + " 0.0s",
-                        "✓ h2 task 0: as on h1 0.0s");
+                        "✓ h2 task 0: same as h1 0.0s");
     }
 
     @Test
@@ -100,7 +100,7 @@ final class PlainRunViewTest {
     }
 
     @Test
-    void a_failed_task_without_a_name_is_told_by_its_place() {
+    void a_failed_unnamed_task_is_identified_by_its_location() {
         TaskPlan task = new TaskPlan(0, "copy", "copy", "roll.yml:7:7", List.of());
         PlayPlan play = new PlayPlan(0, "web", "", false, BATCH, List.of(task));
         PlanRequest asked =

@@ -47,7 +47,7 @@ final class TimeAxisTest {
     }
 
     @Test
-    void to_take_an_interruption_back_interrupts_once_more() {
+    void rolling_back_an_interruption_interrupts_again() {
         Step step = new Step.Run(Script.of("true", Duration.ofSeconds(1)));
         assertThat(
                         note(

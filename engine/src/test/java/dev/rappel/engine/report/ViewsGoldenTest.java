@@ -40,7 +40,7 @@ final class ViewsGoldenTest {
     }
 
     @Test
-    void a_plan_in_full_tells_what_stays_as_it_is() throws IOException {
+    void a_verbose_plan_shows_unchanged_tasks() throws IOException {
         Golden.check("report/plan-all.txt", plan(Samples.plain(), true));
     }
 
@@ -54,24 +54,24 @@ final class ViewsGoldenTest {
     }
 
     @Test
-    void a_run_is_told_line_by_line() throws IOException {
+    void a_run_is_printed_line_by_line() throws IOException {
         Golden.check("report/run.txt", events(Samples.plain(), false));
     }
 
     @Test
-    void a_run_in_full_tells_guards_and_what_was_skipped() throws IOException {
+    void a_verbose_run_shows_guards_and_skipped_tasks() throws IOException {
         Golden.check("report/run-all.txt", events(Samples.plain(), true));
     }
 
     @Test
-    void a_place_that_knows_only_ascii_gets_only_ascii() {
+    void an_ascii_terminal_gets_only_ascii() {
         assertThat(plan(Samples.ascii(), true) + events(Samples.ascii(), true))
                 .isASCII()
                 .contains("0644 -> 0600");
     }
 
     @Test
-    void machines_get_an_object_for_each_event() throws IOException {
+    void json_output_has_one_object_per_event() throws IOException {
         EventJson json = new EventJson(Samples.secrets());
         Golden.check(
                 "report/run.jsonl",
@@ -95,7 +95,7 @@ final class ViewsGoldenTest {
     }
 
     @Test
-    void hosts_that_fail_alike_are_told_together() throws IOException {
+    void hosts_with_the_same_failure_are_grouped() throws IOException {
         SequencedMap<String, Failure> failures = new LinkedHashMap<>();
         for (String host : List.of("web1", "db1", "web2", "web3", "web4")) {
             boolean refused = host.startsWith("db");

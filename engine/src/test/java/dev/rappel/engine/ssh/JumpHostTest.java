@@ -34,14 +34,14 @@ final class JumpHostTest {
     }
 
     @Test
-    void what_cannot_be_read_is_not_guessed() {
+    void a_malformed_chain_is_rejected() {
         for (String text : List.of("a:port", "a:0", "-oProxyCommand=x", "a,,b", "[a", "a b")) {
             assertThat(JumpHost.chain(text)).as(text).isEmpty();
         }
     }
 
     @Test
-    void a_command_that_only_jumps_is_a_jump() {
+    void a_proxy_command_equivalent_to_proxy_jump_is_recognized() {
         assertThat(JumpHost.ofCommand("ssh -W %h:%p -q -i \"/k/my key\" eva@gate", HERE))
                 .contains(
                         new JumpHost(
@@ -62,7 +62,7 @@ final class JumpHostTest {
     }
 
     @Test
-    void any_other_command_is_not() {
+    void other_proxy_commands_are_not_jump_hosts() {
         for (String command :
                 List.of(
                         "nc %h %p",

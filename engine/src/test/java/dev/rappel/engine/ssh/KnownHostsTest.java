@@ -47,7 +47,7 @@ final class KnownHostsTest {
     }
 
     @Test
-    void another_key_is_a_change_and_says_where_the_known_one_stands() {
+    void a_changed_key_is_reported_with_the_known_entry() {
         assertThat(check("# first\n" + line("web1", ED), "web1", 22, OTHER))
                 .isInstanceOfSatisfying(
                         KnownHosts.Verdict.Changed.class,
@@ -61,14 +61,14 @@ final class KnownHostsTest {
     }
 
     @Test
-    void a_port_stands_in_brackets() {
+    void a_host_with_a_port_is_bracketed() {
         trusted(line("[web1]:2222", ED), "web1", 2222, ED);
         unknown(line("[web1]:2222", ED), "web1", 2223, ED);
         unknown(line("[web1]:2222", ED), "web1", 22, ED);
     }
 
     @Test
-    void a_line_without_port_vouches_for_other_ports_but_does_not_speak_against_them() {
+    void an_entry_without_a_port_confirms_but_never_rejects_keys_on_other_ports() {
         trusted(line("web1", ED), "web1", 2222, ED);
         unknown(line("web1", ED), "web1", 2222, OTHER);
         assertThat(check(line("web1", ED) + line("[web1]:2222", OTHER), "web1", 2222, ED))
@@ -85,7 +85,7 @@ final class KnownHostsTest {
     }
 
     @Test
-    void a_hash_is_the_one_that_ssh_keygen_makes() {
+    void hashing_matches_ssh_keygen() {
         // The example of sshd(8) for a hashed name is not given in full; this one is RFC 2202's.
         String hash =
                 KnownHost.hashed(
@@ -104,7 +104,7 @@ final class KnownHostsTest {
     }
 
     @Test
-    void a_negation_excludes_wherever_it_stands() {
+    void a_negation_excludes_in_any_position() {
         trusted(line("web1,!web2", ED), "web1", 22, ED);
         unknown(line("web1,!web2", ED), "web3", 22, ED);
         unknown(line("web*,!web2", ED), "web2", 22, ED);
@@ -112,7 +112,7 @@ final class KnownHostsTest {
     }
 
     @Test
-    void a_revoked_key_wins_wherever_it_stands() {
+    void a_revocation_wins_in_any_position() {
         assertThat(check(line("web1", ED) + line("@revoked *", ED), "web1", 22, ED))
                 .isInstanceOf(KnownHosts.Verdict.Revoked.class);
         assertThat(check(line("@revoked web1", ED) + line("web1", ED), "web1", 2222, ED))
@@ -121,7 +121,7 @@ final class KnownHostsTest {
     }
 
     @Test
-    void an_authority_vouches_for_nothing_but_certificates() {
+    void a_ca_entry_applies_only_to_certificates() {
         unknown(line("@cert-authority *", ED), "web1", 22, ED);
         KnownHosts known = KnownHosts.of(FILE, line("@cert-authority *.lan", ED));
         assertThat(known.authority(KnownHosts.HostName.of("web1.lan", 22), ED)).isPresent();
@@ -130,7 +130,7 @@ final class KnownHostsTest {
     }
 
     @Test
-    void the_known_kind_of_key_is_asked_for_first() {
+    void the_known_key_type_is_preferred() {
         assertThat(
                         KnownHosts.of(FILE, line("web1", RSA))
                                 .algorithms(KnownHosts.HostName.of("web1", 22)))
@@ -143,7 +143,7 @@ final class KnownHostsTest {
     }
 
     @Test
-    void what_is_no_line_is_passed_over_and_a_byte_order_mark_hides_nothing() {
+    void malformed_lines_and_a_byte_order_mark_are_skipped() {
         String text =
                 "\u00ef\u00bb\u00bf"
                         + line("web1", ED)

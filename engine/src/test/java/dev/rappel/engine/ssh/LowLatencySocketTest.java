@@ -16,7 +16,7 @@ final class LowLatencySocketTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     @Test
-    void an_address_without_a_way_to_it_does_not_keep_us_from_the_next_one() throws Exception {
+    void an_unreachable_address_falls_back_to_the_next() throws Exception {
         // Linux knows no way to a group for TCP, and sends nothing.
         InetAddress nowhere = InetAddress.getByName("224.0.0.1");
         InetAddress here = InetAddress.getLoopbackAddress();

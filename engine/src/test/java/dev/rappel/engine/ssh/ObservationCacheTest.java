@@ -23,7 +23,7 @@ final class ObservationCacheTest {
     }
 
     @Test
-    void an_answer_does_for_whoever_asks_the_same() throws Exception {
+    void equal_queries_share_a_result() throws Exception {
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 1");
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 1");
         assertThat(ask(RunAs.LOGIN, new Script.Impact.Shared("other", Duration.ofMinutes(1)), 0))
@@ -31,27 +31,27 @@ final class ObservationCacheTest {
     }
 
     @Test
-    void another_user_is_answered_anew() throws Exception {
+    void results_are_cached_per_user() throws Exception {
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 1");
         assertThat(ask(RunAs.of("root"), MINUTE, 0)).isEqualTo("answer 2");
     }
 
     @Test
-    void who_wants_to_know_it_as_of_now_gets_a_new_answer_and_shares_it() throws Exception {
+    void a_zero_age_refreshes_the_cached_result() throws Exception {
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 1");
         assertThat(ask(RunAs.LOGIN, NOW, 0)).isEqualTo("answer 2");
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 2");
     }
 
     @Test
-    void what_may_change_the_host_ends_all_answers() throws Exception {
+    void a_possible_change_invalidates_the_cache() throws Exception {
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 1");
         answers.forget();
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 2");
     }
 
     @Test
-    void an_answer_that_came_while_the_host_was_changed_is_not_kept() throws Exception {
+    void a_result_that_raced_with_a_change_is_not_cached() throws Exception {
         String during =
                 answers.of(
                                 RunAs.LOGIN,
@@ -66,7 +66,7 @@ final class ObservationCacheTest {
     }
 
     @Test
-    void a_question_that_failed_is_asked_again() throws Exception {
+    void a_failed_query_is_not_cached() throws Exception {
         assertThat(ask(RunAs.LOGIN, MINUTE, 1)).isEqualTo("answer 1");
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 2");
     }

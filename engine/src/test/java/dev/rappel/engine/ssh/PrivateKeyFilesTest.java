@@ -15,7 +15,7 @@ final class PrivateKeyFilesTest {
     @TempDir private Path folder;
 
     @Test
-    void a_key_whose_device_must_sign_is_left_to_the_agent() throws Exception {
+    void a_security_key_is_left_to_the_agent() throws Exception {
         byte[] open =
                 new Buffer.PlainBuffer()
                         .putString("sk-ssh-ed25519@openssh.com")
@@ -52,7 +52,7 @@ final class PrivateKeyFilesTest {
 
     /** An agent that holds it can only be asked for it by its public half. */
     @Test
-    void an_encrypted_key_says_which_one_it_is_without_a_file_beside_it() throws Exception {
+    void the_public_key_is_read_from_an_encrypted_key_file() throws Exception {
         Path key =
                 Files.writeString(
                         folder.resolve("id_ed25519"),

@@ -9,7 +9,7 @@ final class RappelProcessIdTest {
     private final RappelProcessId self = RappelProcessId.current();
 
     @Test
-    void it_is_told_from_others_that_had_or_get_its_number() {
+    void a_reused_pid_is_detected() {
         assertThat(self.hasEnded()).isFalse();
         assertThat(new RappelProcessId(self.machine(), self.pid(), "1").hasEnded()).isTrue();
         assertThat(new RappelProcessId("another", self.pid(), "1").hasEnded()).isFalse();
@@ -18,7 +18,7 @@ final class RappelProcessIdTest {
     }
 
     @Test
-    void one_that_is_gone_has_ended() throws Exception {
+    void an_exited_process_is_detected() throws Exception {
         Process child = new ProcessBuilder("sleep", "60").start();
         RappelProcessId run = new RappelProcessId(self.machine(), Long.toString(child.pid()), "1");
         child.destroyForcibly().waitFor();

@@ -65,8 +65,7 @@ final class RevokedKeysTest {
     }
 
     @Test
-    void certificates_are_revoked_by_number_and_name_where_their_authority_is_the_one()
-            throws Exception {
+    void certificates_are_revoked_by_serial_and_key_id_per_ca() throws Exception {
         RevokedKeys revoked = read(Base64.getDecoder().decode(CERTIFICATES));
         assertThat(
                         IntStream.range(0, 4000)
@@ -81,7 +80,7 @@ final class RevokedKeysTest {
     }
 
     @Test
-    void a_list_of_keys_may_have_comments_and_nothing_that_is_no_key() throws Exception {
+    void a_key_list_may_contain_only_keys_and_comments() throws Exception {
         String lines = "# old\n\nssh-ed25519 " + GOOD.base64() + " host\n";
         assertThat(read(lines.getBytes(StandardCharsets.US_ASCII)).has(GOOD)).isTrue();
         assertThatThrownBy(() ->

@@ -20,7 +20,7 @@ final class SshConfigOutputParserTest {
     }
 
     @Test
-    void nothing_said_leaves_the_defaults_of_ssh() {
+    void empty_output_gives_the_ssh_defaults() {
         SshSettings settings = read();
 
         assertThat(settings.where()).isEqualTo("eva@web1:22");
@@ -83,7 +83,7 @@ final class SshConfigOutputParserTest {
     }
 
     @Test
-    void tunnels_on_this_machine_may_lead_to_any_host() {
+    void host_key_checking_can_be_disabled_for_localhost() {
         String any = "nohostauthenticationforlocalhost yes";
         assertThat(read(any, "hostname 127.0.0.1").strictness())
                 .isEqualTo(SshSettings.Strictness.OFF);
@@ -125,7 +125,7 @@ final class SshConfigOutputParserTest {
     }
 
     @Test
-    void the_source_of_connections_is_taken_over() {
+    void the_source_address_is_parsed() {
         assertThat(read("addressfamily any").source()).isEqualTo(SourceAddress.ANY);
         assertThat(read("addressfamily inet", "bindaddress 10.0.0.9", "bindinterface wg0").source())
                 .isEqualTo(
@@ -136,7 +136,7 @@ final class SshConfigOutputParserTest {
     }
 
     @Test
-    void debians_interval_for_batches_does_not_hide_a_lost_host() {
+    void debians_batch_mode_keepalive_interval_is_ignored() {
         assertThat(read("batchmode yes", "serveraliveinterval 300").aliveInterval())
                 .isEqualTo(Duration.ofSeconds(15));
         assertThat(read("batchmode no", "serveraliveinterval 300").aliveInterval())
@@ -144,7 +144,7 @@ final class SshConfigOutputParserTest {
     }
 
     @Test
-    void the_rest_is_taken_as_it_is() {
+    void other_settings_are_parsed_verbatim() {
         SshSettings settings =
                 read(
                         "hostkeyalias Cluster",

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class SshConfigQueryTest {
     @Test
-    void the_line_that_ended_ssh_is_told_and_not_a_warning_before_it() {
+    void the_fatal_error_is_reported_instead_of_a_warning() {
         assertThat(
                         SshConfigQuery.reason(
                                 List.of(
@@ -22,7 +22,7 @@ final class SshConfigQueryTest {
     }
 
     @Test
-    void without_ssh_the_options_that_inventories_have_still_count() {
+    void inventory_options_apply_without_ssh() {
         List<String> words =
                 List.of(
                         "-C",

@@ -11,27 +11,27 @@ final class SudoShellTest {
     }
 
     @Test
-    void a_host_without_sudo_is_not_helped_by_a_password() {
+    void no_password_is_suggested_when_sudo_is_missing() {
         for (String said :
                 new String[] {
                     "env: ‘sudo’: No such file or directory",
                     "env: »sudo“: Datei oder Verzeichnis nicht gefunden",
                     "env: sudo: No such file or directory"
                 }) {
-            assertThat(SudoShell.reason(said, false)).isEqualTo("there is no sudo on it");
-            assertThat(help(said)).isEqualTo("install sudo there, or log in as root: ansible_user");
+            assertThat(SudoShell.reason(said, false)).isEqualTo("sudo is not installed");
+            assertThat(help(said))
+                    .isEqualTo("install sudo on the host, or log in as root (ansible_user)");
         }
     }
 
     @Test
-    void a_password_is_asked_for_only_where_one_is_wanted() {
-        assertThat(help("")).startsWith("give sudo's password with -K");
+    void a_password_is_suggested_only_when_sudo_needs_one() {
+        assertThat(help("")).startsWith("give the sudo password with -K");
         assertThat(SudoShell.reason("Sorry, try again.", true))
                 .isEqualTo("sudo rejected the password");
-        assertThat(help("Sorry, try again.")).startsWith("give sudo's password with -K");
+        assertThat(help("Sorry, try again.")).startsWith("give the sudo password with -K");
         String expired = "sudo: Account or password is expired, reset your password and try again";
-        assertThat(SudoShell.reason(expired, true)).isEqualTo("it said: " + expired);
-        assertThat(help(expired))
-                .isEqualTo("see what it answers: ssh ops@h1 sudo -n -u root /bin/sh -c id");
+        assertThat(SudoShell.reason(expired, true)).isEqualTo("sudo reported: " + expired);
+        assertThat(help(expired)).isEqualTo("try: ssh ops@h1 sudo -n -u root /bin/sh -c id");
     }
 }

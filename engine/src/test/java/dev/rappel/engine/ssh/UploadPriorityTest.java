@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class UploadPriorityTest {
     @Test
-    void what_is_early_stands_still_until_all_that_goes_first_is_through() throws Exception {
+    void prefetching_pauses_until_priority_uploads_finish() throws Exception {
         UploadPriority way = new UploadPriority();
         way.give();
         UploadPriority.Passage one = way.take();

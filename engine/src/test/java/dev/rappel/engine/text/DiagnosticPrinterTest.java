@@ -25,7 +25,7 @@ final class DiagnosticPrinterTest {
     }
 
     @Test
-    void a_title_cannot_drive_the_terminal() {
+    void control_characters_in_a_title_are_escaped() {
         assertThat(new DiagnosticPrinter(TerminalCapabilities.PLAIN).print(wrong))
                 .doesNotContain("\033");
     }
@@ -43,7 +43,7 @@ final class DiagnosticPrinterTest {
     }
 
     @Test
-    void programs_get_one_object_a_line() {
+    void json_output_has_one_object_per_line() {
         assertThat(DiagnosticJson.line(wrong.related(source.span(9, 10), "see")))
                 .doesNotContain("\n")
                 .startsWith("{\"code\":\"R0105\",\"severity\":\"error\"")

@@ -20,7 +20,7 @@ final class SourceTextReaderTest {
 
     /** The command goes on, so that nobody but the reader empties its pipe. */
     @Test
-    void what_a_shell_puts_in_the_place_of_a_command_is_read() throws Exception {
+    void a_process_substitution_is_read() throws Exception {
         Set<Path> before = pipes();
         Process command =
                 new ProcessBuilder("sh", "-c", "echo 'a: 1'; exec sleep 60 > /dev/null")
@@ -56,8 +56,8 @@ final class SourceTextReaderTest {
     }
 
     @Test
-    void when_it_is_gone_the_reason_is_told() {
+    void an_expired_process_substitution_is_explained() {
         assertThat(new SourceTextReader().read(Path.of("/dev/fd/987"), problems)).isEmpty();
-        assertThat(problems.sorted().getFirst().helps().toString()).contains("write it to a file");
+        assertThat(problems.sorted().getFirst().helps().toString()).contains("to a file first");
     }
 }
