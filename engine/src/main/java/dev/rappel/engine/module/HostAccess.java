@@ -9,24 +9,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One host, as a module may use it: with the user and the privilege of the task at hand.
+ * A module's access to one host, as the user that the current task runs as.
  *
- * <p>Each call is at least one round trip. A call fails with kind {@link Failure.Kind#UNREACHABLE}
- * when the connection is gone; whether the work on the host was done is then not known, and only
- * observing again can tell. A call that is interrupted ends what it began on the host.
+ * <p>Each call costs at least one round trip. A call fails with kind {@link
+ * Failure.Kind#UNREACHABLE} if the connection is lost; the outcome on the host is then unknown
+ * until it is observed again. An interrupted call kills the processes that it started on the host.
  */
 public interface HostAccess {
     /** The host's name in the inventory. */
     String name();
 
-    /** Runs a script to its end. A status other than 0 is a reply, not a failure. */
+    /** Runs a script to completion. A non-zero exit status is returned, not thrown. */
     ScriptResult run(Script script) throws Failure, InterruptedException;
 
     /**
-     * Runs scripts that only look, in their order. Where the connection can, all are sent at once,
-     * so that they cost one round trip together.
+     * Runs read-only scripts in order, batched into one round trip where possible.
      *
-     * @param replies gets each reply as it comes; those of scripts after a failure never come
+     * @param replies receives each result as it arrives; nothing more is delivered after a failure
      */
     default void look(List<Script> scripts, Consumer<ScriptResult> replies)
             throws Failure, InterruptedException {
@@ -35,93 +34,95 @@ public interface HostAccess {
         }
     }
 
-    /** Puts a file in place, or leaves it when it is there already. */
+    /** Installs a file unless it is already up to date. */
     void upload(Upload upload) throws Failure, InterruptedException;
 
     /**
      * Reads a file.
      *
-     * @param limit the most bytes to read; a larger file is a failure
-     * @return the bytes; empty when there is no such file
+     * @param limit the maximum size in bytes; a larger file causes a failure
+     * @return the content; empty if the file does not exist
      */
     Optional<byte[]> read(String path, long limit) throws Failure, InterruptedException;
 
     /**
-     * Opens a connection to a port that the host can reach, through the host's own connection.
+     * Opens a TCP connection from the host, tunneled through its SSH connection.
      *
-     * @param address as the host sees it, {@code 127.0.0.1} for the host itself
-     * @param deadline how long the opening may take
-     * @throws Failure of kind FAILED when nothing answers there, of kind REFUSED when the host does
-     *     not let us ask
+     * @param address as resolved by the host; {@code 127.0.0.1} is the host itself
+     * @param deadline the connect timeout
+     * @throws Failure of kind FAILED if the connection fails, or REFUSED if the host forbids
+     *     forwarding
      */
     ByteChannel connect(String address, int port, Duration deadline)
             throws Failure, InterruptedException;
 
-    /** Objects kept until the connection to the host ends, for the user of the task at hand. */
+    /**
+     * Returns the current user's cache of objects that live as long as the connection to the host.
+     */
     ConnectionCache connectionCache() throws Failure, InterruptedException;
 
     /**
-     * The hosts that are changed together with this one and must not all be away at once: those of
-     * its play, or of its part of the play where the strategy divides it; this one among them, in
-     * the inventory's order, each with the same rights as this one.
+     * Returns the hosts that are changed together with this one and must not all be down at once:
+     * those of its play, or of its partition if the strategy divides the play. The list includes
+     * this host, is in inventory order, and uses the same user for every host.
      */
     default List<HostAccess> partitionHosts() {
         return List.of(this);
     }
 
     /**
-     * The hosts that the plan leaves out because they cannot be reached. Empty during a run, whose
-     * hosts the plan has fixed.
+     * Returns the hosts that the plan excludes as unreachable. Empty during a run, whose hosts are
+     * fixed by the plan.
      */
     default List<String> unreachableHosts() {
         return List.of();
     }
 
     /**
-     * Whether only a plan is made: then no task changes what another one sees, and what was seen a
-     * moment ago need not be looked at again. Nothing else may depend on it.
+     * Whether this is a planning pass, in which nothing changes and recent observations may be
+     * reused. No other behaviour may depend on it.
      */
     default boolean isPlanning() {
         return false;
     }
 
-    /** Tells whoever watches what is going on, such as what is being waited for. */
+    /** Reports progress to the operator, such as what the task is waiting for. */
     default void reportProgress(String what) {}
 
     /**
-     * Asks the service guards about the members that the current act has interrupted. An act that
-     * waits for the host's services calls it on each poll.
+     * Has the service guards check the members that the current act has interrupted. An act that
+     * waits for the host's services calls this on each poll.
      *
-     * @throws Failure of kind FAILED if one of them will not come up
+     * @throws Failure of kind FAILED if a member will not come up
      */
     default void checkInterruptedMembers() throws Failure, InterruptedException {}
 
     /**
-     * Starts something that goes on beside the tasks until the run ends; one of a name, so that a
-     * second start of the same name changes nothing.
+     * Starts a background task that lasts until the run ends. Does nothing if one with this name
+     * was already started.
      *
-     * @throws Failure of kind REFUSED where there is no run, such as while a plan is made
+     * @throws Failure of kind REFUSED outside a run, such as during planning
      */
     default void startBackground(String name, Supplier<BackgroundTask> start) throws Failure {
-        throw Failure.of(Failure.Kind.REFUSED, "\"" + name + "\" goes on only beside a run");
+        throw Failure.of(Failure.Kind.REFUSED, "\"" + name + "\" can only be started during a run");
     }
 
-    /** Waits; here so that tests need not. */
+    /** Sleeps. Tests override this to avoid waiting. */
     default void pause(Duration time) throws InterruptedException {
         Thread.sleep(time);
     }
 
     /**
-     * Asks the person at the terminal.
+     * Prompts the operator on the terminal.
      *
-     * @param deadline how long to wait for an answer; empty for as long as it takes
-     * @return what was typed; empty when the time went by without an answer
-     * @throws Failure of kind REFUSED where there is no terminal
+     * @param deadline how long to wait for an answer; empty to wait indefinitely
+     * @return the answer; empty on timeout
+     * @throws Failure of kind REFUSED if there is no terminal
      */
     default Optional<String> ask(String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
-        throw Failure.of(Failure.Kind.REFUSED, "nobody can be asked")
+        throw Failure.of(Failure.Kind.REFUSED, "cannot prompt for input")
                 .why("there is no terminal")
-                .help("run it on a terminal");
+                .help("run the command in a terminal");
     }
 }

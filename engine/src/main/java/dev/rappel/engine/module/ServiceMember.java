@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One member of a clustered service, as its guard found it before an interruption. The methods
- * query the live state through the member's host, which they get anew because it may have rebooted.
+ * One member of a clustered service, as found by its guard before an interruption. The methods
+ * query the live state, and take the member's host on each call because it may have rebooted.
  */
 public interface ServiceMember {
     /** The identity of the member's cluster; empty if the guard cannot query it. */
     Optional<String> clusterId();
 
-    /** Whether it leads its cluster now; false if that is unknown. */
+    /** Whether it is currently its cluster's leader; false if unknown. */
     boolean isLeader(HostAccess host) throws InterruptedException;
 
     /** Whether starting this target starts the member. */
     boolean isStartedBy(Disruption.Target target);
 
     /**
-     * Says whether the cluster can spare the member now; changes nothing. If something must happen
-     * first, such as a leadership transfer, the denial names that act as its remedy.
+     * Checks whether the cluster can spare the member now, without changing anything. If something
+     * must happen first, such as a leadership transfer, the denial names that act as its remedy.
      */
     GuardVerdict canSpare(HostAccess host, Situation situation)
             throws Failure, InterruptedException;
@@ -43,9 +43,9 @@ public interface ServiceMember {
      */
     boolean awaitBack(HostAccess host) throws Failure, InterruptedException;
 
-    /** Why a guard is asked. */
+    /** Why a guard is being consulted. */
     enum Purpose {
-        /** For a plan: answer at once. */
+        /** For a plan: answer without waiting. */
         PLAN,
         /** Right before an act: waiting for other members to recover is allowed. */
         ACT,
