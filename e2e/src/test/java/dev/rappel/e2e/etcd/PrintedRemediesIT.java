@@ -24,6 +24,22 @@ import org.junit.jupiter.api.Test;
 final class PrintedRemediesIT {
     private static final Path DEFRAG = Command.PLAYBOOKS.resolve("etcd-defrag.yml");
     private static final Path CHANGE_VERSION = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
+    private static final int QUOTA = 8_000_000;
+
+    /**
+     * Overwrites one key a few times; prints the size of the database, or "full". Small values keep
+     * the members' files, whose growth depends on the timing of their commits, close in size.
+     */
+    private static final String FILL =
+            """
+            export PATH=/usr/local/bin:$PATH ETCDCTL_ENDPOINTS=$1
+            head -c 100000 /dev/zero | tr '\\0' x > /tmp/value
+            for i in 1 2 3 4; do
+              etcdctl put filler < /tmp/value >/dev/null || { echo full; exit; }
+            done
+            etcdctl endpoint status -w fields | sed -n 's/^"DBSize" : //p'
+            """;
+
     private static final Pattern PROMOTE =
             Pattern.compile("etcdctl\\s+member\\s+promote\\s+([0-9a-f]+)");
 
@@ -41,7 +57,7 @@ final class PrintedRemediesIT {
 
     private static ClusterSpec withQuota(int members) throws Exception {
         return ClusterSpec.of(members, TestSite.NEW)
-                .flag("quota-backend-bytes", Integer.toString(DefragIT.QUOTA));
+                .flag("quota-backend-bytes", Integer.toString(QUOTA));
     }
 
     private static String succeeds(TestRoll roll, Path playbook, String... arguments)
@@ -51,14 +67,18 @@ final class PrintedRemediesIT {
         return run.out();
     }
 
-    private static void fill(TestRoll roll, String script) throws Exception {
-        var _ = roll.host("etcd1").exec(script, roll.cluster().members().getFirst().clientUrl());
+    private static void fill(TestRoll roll, int bytes) throws Exception {
+        String url = roll.cluster().members().getFirst().clientUrl();
+        String size = "0";
+        while (!size.equals("full") && Long.parseLong(size) < bytes) {
+            size = roll.host("etcd1").exec(FILL, url).out().strip();
+        }
     }
 
     @Test
     void history_is_compacted_before_it_reaches_the_quota() throws Exception {
         TestRoll roll = site.cluster(withQuota(3));
-        fill(roll, DefragIT.FILL.replace("seq 40", "seq 18"));
+        fill(roll, QUOTA * 72 / 100);
         assertThat(succeeds(roll, DEFRAG, "-y")).contains("etcd_compact=true");
         assertThat(succeeds(roll, DEFRAG, "-y", "-e", "etcd_compact=true"))
                 .contains("were old revisions");
@@ -68,7 +88,7 @@ final class PrintedRemediesIT {
     @Test
     void a_full_learner_fails_the_run_and_is_defragmented_once_promoted() throws Exception {
         TestRoll roll = site.cluster(withQuota(3).withLearner());
-        fill(roll, DefragIT.FILL);
+        fill(roll, 2 * QUOTA);
         LocalCommand.Result failed = roll.rappel("run", DEFRAG, "-y");
         String output = failed.out() + failed.err();
         assertThat(failed.status()).as(output).isNotZero();
