@@ -17,18 +17,18 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * The inventory of a lab, in Ansible's YAML. What is the same for all hosts stands once, in the
- * group's variables.
+ * Writes a lab's inventory in Ansible's YAML format. Variables that all hosts share become group
+ * variables.
  *
- * <p>How to reach a host (port, jump host, host keys) is all in the lab's own {@code ssh_config},
- * which {@code ansible_ssh_common_args} names.
+ * <p>Connection settings (port, jump host, host keys) are in the lab's {@code ssh_config}, which is
+ * passed through {@code ansible_ssh_common_args}.
  */
 final class InventoryFile {
     private final RunningLab lab;
     private final Optional<Path> next;
 
     /**
-     * @param next the archive of a release that is ready to be installed
+     * @param next the archive of the release to upgrade or downgrade to
      */
     InventoryFile(RunningLab lab, Optional<Path> next) {
         this.lab = lab;
@@ -63,7 +63,8 @@ final class InventoryFile {
         }
         lab.cluster().map(LabCluster::vars).orElse(List.of()).forEach(member -> add(hosts, member));
 
-        Map<String, Object> common = new LinkedHashMap<>(same(hosts.values().stream().toList()));
+        Map<String, Object> common =
+                new LinkedHashMap<>(commonVariables(hosts.values().stream().toList()));
         hosts.values().forEach(variables -> variables.keySet().removeAll(common.keySet()));
         common.put("ansible_ssh_private_key_file", lab.hosts().folder().key().toString());
         common.put("ansible_ssh_common_args", "-F " + lab.hosts().folder().sshConfig());
@@ -97,8 +98,8 @@ final class InventoryFile {
         }
     }
 
-    /** The variables that all hosts have in common, where there are at least two. */
-    private static Map<String, Object> same(List<Map<String, Object>> all) {
+    /** Returns the variables that all hosts share; empty for fewer than two hosts. */
+    private static Map<String, Object> commonVariables(List<Map<String, Object>> all) {
         if (all.size() < 2) {
             return Map.of();
         }

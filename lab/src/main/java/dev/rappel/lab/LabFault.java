@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A fault of a lab's host or of the etcd on it, by the words of the command line. */
+/** A fault that can be injected into a lab host or its etcd, as named on the command line. */
 public sealed interface LabFault {
-    /** The host, its network or its disk. */
+    /** A fault of the host, its network or its disk. */
     record OnHost(HostFault fault) implements LabFault {}
 
-    /** The etcd on it. */
+    /** A fault of the host's etcd. */
     record OnEtcd(EtcdFault fault) implements LabFault {}
 
-    /** All words, each with what its value means, if it takes one. */
+    /** All fault names, each with a placeholder for its value if it takes one. */
     List<String> WORDS =
             List.of(
                     "pause",
@@ -40,45 +40,51 @@ public sealed interface LabFault {
                     EtcdFault.KILLED.word(),
                     EtcdFault.FROZEN.word());
 
-    /** Ports between commas; five digits at most each. */
+    /** A comma-separated list of ports. */
     Pattern PORTS = Pattern.compile("[0-9]{1,5}(,[0-9]{1,5})*");
 
     /**
-     * The fault that these words mean.
+     * Parses a fault name and its value.
      *
-     * @throws Failure of kind USAGE for an unknown word, or a value that is missing, wrong or one
-     *     too many
+     * @throws Failure USAGE if the name is unknown, or the value is missing, invalid or unexpected
      */
     static LabFault of(String word, Optional<String> value) throws Failure {
         HostFault.CutPorts peers = new HostFault.CutPorts(List.of(LabMember.PEER_PORT));
         HostFault.CutPorts clients = new HostFault.CutPorts(List.of(LabMember.CLIENT_PORT));
         return switch (word) {
-            case "pause" -> new OnHost(alone(word, value, new HostFault.Pause()));
-            case "kill" -> new OnHost(alone(word, value, new HostFault.Kill()));
-            case "reboot" -> new OnHost(alone(word, value, new HostFault.Reboot()));
-            case "cut" -> new OnHost(alone(word, value, new HostFault.CutOff()));
-            case "cut-peers" -> new OnHost(alone(word, value, peers));
-            case "cut-clients" -> new OnHost(alone(word, value, clients));
+            case "pause" -> new OnHost(withoutValue(word, value, new HostFault.Pause()));
+            case "kill" -> new OnHost(withoutValue(word, value, new HostFault.Kill()));
+            case "reboot" -> new OnHost(withoutValue(word, value, new HostFault.Reboot()));
+            case "cut" -> new OnHost(withoutValue(word, value, new HostFault.CutOff()));
+            case "cut-peers" -> new OnHost(withoutValue(word, value, peers));
+            case "cut-clients" -> new OnHost(withoutValue(word, value, clients));
             case "cut-ports" ->
-                    new OnHost(new HostFault.CutPorts(ports(needed(word, value, "2379,2380"))));
+                    new OnHost(
+                            new HostFault.CutPorts(ports(requiredValue(word, value, "2379,2380"))));
             case "fill" ->
-                    new OnHost(new HostFault.FillDisk(needed(word, value, "/var/lib/etcd"), 0));
+                    new OnHost(
+                            new HostFault.FillDisk(requiredValue(word, value, "/var/lib/etcd"), 0));
             case "stop-sshd" ->
-                    new OnHost(alone(word, value, new HostFault.BreakSshd(HostFault.Sshd.STOPPED)));
+                    new OnHost(
+                            withoutValue(
+                                    word, value, new HostFault.BreakSshd(HostFault.Sshd.STOPPED)));
             case "refuse-ssh" ->
                     new OnHost(
-                            alone(word, value, new HostFault.BreakSshd(HostFault.Sshd.REFUSING)));
+                            withoutValue(
+                                    word, value, new HostFault.BreakSshd(HostFault.Sshd.REFUSING)));
             case "slow-network" ->
-                    new OnHost(new HostFault.SlowNetwork(delay(needed(word, value, "50ms"))));
+                    new OnHost(
+                            new HostFault.SlowNetwork(delay(requiredValue(word, value, "50ms"))));
             case "narrow-network" ->
-                    new OnHost(new HostFault.NarrowNetwork(bytes(needed(word, value, "1MB"))));
+                    new OnHost(
+                            new HostFault.NarrowNetwork(bytes(requiredValue(word, value, "1MB"))));
             case "slow-disk" ->
-                    new OnHost(new HostFault.SlowDisk(bytes(needed(word, value, "1MB"))));
-            default -> new OnEtcd(alone(word, value, etcd(word)));
+                    new OnHost(new HostFault.SlowDisk(bytes(requiredValue(word, value, "1MB"))));
+            default -> new OnEtcd(withoutValue(word, value, etcd(word)));
         };
     }
 
-    /** The fault in words for people. */
+    /** Returns a human-readable description. */
     default String shown() {
         return switch (this) {
             case OnHost(HostFault fault) -> fault.shown();
@@ -91,44 +97,44 @@ public sealed interface LabFault {
                 .filter(fault -> fault.word().equals(word))
                 .findFirst()
                 .orElseThrow(() ->
-                        Failure.of(Failure.Kind.USAGE, "there is no fault '" + word + "'")
+                        Failure.of(Failure.Kind.USAGE, "unknown fault '" + word + "'")
                                 .help("use one of: " + String.join(", ", WORDS)));
     }
 
-    private static <T> T alone(String word, Optional<String> value, T fault) throws Failure {
+    private static <T> T withoutValue(String word, Optional<String> value, T fault) throws Failure {
         if (value.isPresent()) {
             throw Failure.of(
-                    Failure.Kind.USAGE, "'" + word + "' takes no value, and got " + value.get());
+                    Failure.Kind.USAGE, "'" + word + "' takes no value, but got " + value.get());
         }
         return fault;
     }
 
-    private static String needed(String word, Optional<String> value, String example)
+    private static String requiredValue(String word, Optional<String> value, String example)
             throws Failure {
         return value.orElseThrow(() ->
                 Failure.of(Failure.Kind.USAGE, "'" + word + "' needs a value")
-                        .help("such as " + word + " " + example));
+                        .help("for example: " + word + " " + example));
     }
 
     private static List<Integer> ports(String text) throws Failure {
         if (!PORTS.matcher(text).matches()) {
-            throw wrong(text, "a list of ports", "2379,2380");
+            throw invalidValue(text, "a list of ports", "2379,2380");
         }
         return Stream.of(text.split(",", -1)).map(Integer::valueOf).toList();
     }
 
     private static Duration delay(String text) throws Failure {
-        return DurationText.parse(text).orElseThrow(() -> wrong(text, "a time", "50ms"));
+        return DurationText.parse(text).orElseThrow(() -> invalidValue(text, "a duration", "50ms"));
     }
 
     private static long bytes(String text) throws Failure {
         return DataSize.parse(text)
-                .orElseThrow(() -> wrong(text, "a size (per second)", "1MB"))
+                .orElseThrow(() -> invalidValue(text, "a size (per second)", "1MB"))
                 .bytes();
     }
 
-    private static Failure wrong(String text, String what, String example) {
+    private static Failure invalidValue(String text, String what, String example) {
         return Failure.of(Failure.Kind.USAGE, "'" + text + "' is not " + what)
-                .help("write " + example);
+                .help("for example: " + example);
     }
 }

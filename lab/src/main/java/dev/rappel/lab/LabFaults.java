@@ -13,12 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The faults of one lab, made, found and undone; which there are is read from the hosts themselves.
- */
+/** Injects, lists and undoes the faults of a lab. Active faults are read from the hosts. */
 public final class LabFaults {
-    /** The longest time until a member answers again after its fault is undone. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** How long to wait for a member to respond after its fault is undone. */
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningLab lab;
 
@@ -27,7 +25,7 @@ public final class LabFaults {
     }
 
     /**
-     * @throws Failure REFUSED when this kernel or this host cannot have it; nothing is changed then
+     * @throws Failure REFUSED if the kernel or host does not support the fault; nothing is changed
      */
     public void inject(String host, LabFault fault) throws Failure, InterruptedException {
         switch (fault) {
@@ -37,31 +35,33 @@ public final class LabFaults {
         }
     }
 
-    /** Undoes a fault; one that is not there is no error. */
+    /** Undoes a fault. Does nothing if it is not active. */
     public void undo(String host, LabFault fault) throws Failure, InterruptedException {
         switch (fault) {
             case LabFault.OnHost(HostFault one) -> HostFaults.undo(lab.hosts().host(host), one);
             case LabFault.OnEtcd(EtcdFault one) ->
-                    new EtcdFaults(lab.needCluster()).undo(host, one, PATIENCE);
+                    new EtcdFaults(lab.needCluster()).undo(host, one, RECOVERY_TIMEOUT);
         }
     }
 
-    /** Undoes whatever a host has. */
+    /** Undoes all faults on a host. */
     public void undoAll(String host) throws Failure, InterruptedException {
         LabHost one = lab.hosts().host(host);
         HostFaults.undoAll(one);
-        for (LabFault fault : on(one)) {
+        for (LabFault fault : activeOn(one)) {
             undo(host, fault);
         }
     }
 
-    /** The faults by host, without the hosts that have none; all hosts are asked side by side. */
+    /**
+     * Queries all hosts in parallel and returns their active faults, omitting hosts that have none.
+     */
     public Map<String, List<LabFault>> active() throws Failure, InterruptedException {
         List<LabHost> hosts = lab.hosts().all();
         List<List<LabFault>> found =
                 Parallel.untilFailure(
                         hosts.stream()
-                                .<Parallel.Piece<List<LabFault>>>map(host -> () -> on(host))
+                                .<Parallel.Piece<List<LabFault>>>map(host -> () -> activeOn(host))
                                 .toList());
         Map<String, List<LabFault>> active = new LinkedHashMap<>();
         for (int i = 0; i < hosts.size(); i++) {
@@ -72,14 +72,14 @@ public final class LabFaults {
         return active;
     }
 
-    private List<LabFault> on(LabHost host) throws Failure, InterruptedException {
+    private List<LabFault> activeOn(LabHost host) throws Failure, InterruptedException {
         List<LabFault> faults = new ArrayList<>();
-        boolean seen = true;
+        boolean inspectable = true;
         for (HostFault fault : HostFaults.active(host)) {
             faults.add(new LabFault.OnHost(fault));
-            // Of a host that is paused or off nothing else can be seen.
-            seen =
-                    seen
+            // A paused or stopped host cannot be checked for other faults.
+            inspectable =
+                    inspectable
                             && !(fault instanceof HostFault.Pause)
                             && !(fault instanceof HostFault.Kill);
         }
@@ -87,7 +87,7 @@ public final class LabFaults {
                 lab.cluster().stream()
                         .flatMap(cluster -> cluster.members().stream())
                         .anyMatch(m -> m.name().equals(host.name()));
-        if (seen && member) {
+        if (inspectable && member) {
             new EtcdFaults(lab.needCluster())
                     .active(host.name())
                     .forEach(fault -> faults.add(new LabFault.OnEtcd(fault)));

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
-/** The labs of this machine's user: brought up, found again, taken down. */
+/** Creates, opens and removes the current user's labs. */
 public final class LabLifecycle {
     private final CacheFolder cache;
     private final ReleaseStore releases;
@@ -27,10 +27,10 @@ public final class LabLifecycle {
     }
 
     /**
-     * Brings up hosts and, where asked for, a cluster on them, and writes an inventory of it.
+     * Starts the hosts and, if requested, a cluster, and writes the inventory. Everything created
+     * is removed again on failure or interruption.
      *
-     * @throws Failure also when a lab of that name is up; whatever went wrong, and when
-     *     interrupted, nothing of this lab is left
+     * @throws Failure if startup fails or a lab with this name already exists
      */
     public RunningLab up(LabSpec spec, ProgressListener progress)
             throws Failure, InterruptedException {
@@ -39,9 +39,9 @@ public final class LabLifecycle {
     }
 
     /**
-     * The lab of that name.
+     * Opens a running lab.
      *
-     * @throws Failure of kind USAGE when there is none
+     * @throws Failure USAGE if it does not exist
      */
     public RunningLab open(String name) throws Failure, InterruptedException {
         Optional<DockerCli> docker = docker(name);
@@ -57,17 +57,17 @@ public final class LabLifecycle {
                 LabCluster.open(hosts.get().folder().path(), hosts.get().targets()));
     }
 
-    /** The names of all labs of which anything is left, sorted. */
+    /** Returns the sorted names of all labs, including partially created ones. */
     public List<String> names() throws Failure, InterruptedException {
         Optional<DockerCli> docker = DockerCli.answering(cache);
         return docker.isPresent() ? LabHosts.labs(docker.get()) : List.of();
     }
 
     /**
-     * The remains of a lab that was taken down.
+     * The result of removing a lab.
      *
-     * @param hosts how many hosts were removed
-     * @param clients processes of this machine that were connected to them and still run
+     * @param hosts the number of hosts removed
+     * @param clients local processes that were connected to the hosts and are still running
      */
     public record Removed(int hosts, List<LabClientProcess> clients) {
         public Removed {
@@ -76,8 +76,8 @@ public final class LabLifecycle {
     }
 
     /**
-     * Ends the load on a lab, removes all of it, whole or half-made, and stops Docker if it runs
-     * only because a lab needed it.
+     * Stops the lab's load clients and removes the lab, even if only partially created. Also stops
+     * Docker if a lab started it and nothing else uses it.
      */
     public Removed down(String name, ProgressListener progress)
             throws Failure, InterruptedException {
@@ -87,7 +87,7 @@ public final class LabLifecycle {
         }
         List<LabClientProcess> clients = LabClientProcess.of(docker.get(), name);
         for (LabClientProcess load : clients.stream().filter(LabClientProcess::isLoad).toList()) {
-            try (var step = progress.start("ending the load on lab " + name)) {
+            try (var step = progress.start("stopping the load on lab " + name)) {
                 load.end();
                 step.done();
             }
@@ -99,8 +99,8 @@ public final class LabLifecycle {
     }
 
     /**
-     * Docker, started where a lab's folder says that there was one; a machine without labs is left
-     * as it is.
+     * Returns Docker, starting it only if the lab's directory exists, so that a machine without
+     * labs is not modified.
      */
     private Optional<DockerCli> docker(String name) throws Failure, InterruptedException {
         return Files.exists(cache.labs().resolve(name))
@@ -113,6 +113,6 @@ public final class LabLifecycle {
         List<String> names = docker.isPresent() ? LabHosts.labs(docker.get()) : List.of();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("labs that are up: " + String.join(", ", names));
+                : Optional.of("running labs: " + String.join(", ", names));
     }
 }

@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A lab as asked for.
+ * The requested configuration of a lab.
  *
- * @param hosts how many, named {@code etcd1} and so on (with a cluster as many as it needs)
- * @param options what every host shall be like
- * @param cluster what runs on them; empty for hosts alone
- * @param next another release to have ready, for a change of version; the inventory tells where
+ * @param hosts the number of hosts, named {@code etcd1} and so on; a cluster determines its own
+ *     number
+ * @param options the options for every host
+ * @param cluster the cluster to run; empty for hosts only
+ * @param next a second release to fetch for a version change; its path is written to the inventory
  */
 public record LabSpec(
         String name,
@@ -22,20 +23,20 @@ public record LabSpec(
         HostOptions options,
         Optional<ClusterSpec> cluster,
         Optional<EtcdVersion> next) {
-    /** The lab of users who do not name theirs. */
+    /** The lab name used when none is given. */
     public static final String DEFAULT_NAME = "default";
 
-    /** Hosts with a cluster on them. */
+    /** Returns a spec for hosts that run a cluster. */
     public static LabSpec of(String name, HostOptions options, ClusterSpec cluster) {
         return new LabSpec(name, cluster.hosts(), options, Optional.of(cluster), Optional.empty());
     }
 
-    /** Hosts alone. */
+    /** Returns a spec for hosts without a cluster. */
     public static LabSpec of(String name, HostOptions options, int hosts) {
         return new LabSpec(name, hosts, options, Optional.empty(), Optional.empty());
     }
 
-    /** The same, with another release ready. */
+    /** Returns a copy that also fetches the given release. */
     public LabSpec next(EtcdVersion version) {
         return new LabSpec(name, hosts, options, cluster, Optional.of(version));
     }

@@ -15,9 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One lab on its way up. Where it does not become whole, what it made is removed, and only that.
- */
+/** Starts one lab. On failure, removes only the resources that this attempt created. */
 final class LabStartup {
     private final DockerCli docker;
     private final CacheFolder cache;
@@ -41,18 +39,18 @@ final class LabStartup {
     }
 
     RunningLab run() throws Failure, InterruptedException {
-        boolean whole = false;
+        boolean succeeded = false;
         try {
             RunningLab lab =
                     spec.cluster().isPresent()
                             ? withCluster(spec.cluster().get())
                             : new RunningLab(spec.name(), boot(), Optional.empty());
             new InventoryFile(lab, next).write();
-            whole = true;
+            succeeded = true;
             return lab;
         } finally {
-            if (!whole) {
-                takeBack();
+            if (!succeeded) {
+                cleanUp();
             }
         }
     }
@@ -64,11 +62,12 @@ final class LabStartup {
     }
 
     private RunningLab withCluster(ClusterSpec cluster) throws Failure, InterruptedException {
-        // A build of etcd and the making of the image each take half a minute on a new machine.
+        // Run in parallel: on a new machine, building etcd and building the image take half a
+        // minute each.
         Parallel.Piece<Object> release =
                 () -> releases.get(cluster.version(), ReleaseArch.here(), progress);
         Parallel.Piece<Object> hosts = this::boot;
-        Parallel.Piece<Object> other =
+        Parallel.Piece<Object> nextRelease =
                 () -> {
                     if (spec.next().isPresent()) {
                         next =
@@ -81,20 +80,20 @@ final class LabStartup {
                     }
                     return next;
                 };
-        List<Object> both = Parallel.untilFailure(List.of(release, hosts, other));
-        LabHosts ready = (LabHosts) both.get(1);
+        List<Object> results = Parallel.untilFailure(List.of(release, hosts, nextRelease));
+        LabHosts ready = (LabHosts) results.get(1);
         LabCluster running =
                 LabCluster.start(
                         cluster,
                         ready.targets(),
-                        (Release) both.get(0),
+                        (Release) results.get(0),
                         ready.folder().path(),
                         progress);
         return new RunningLab(spec.name(), ready, Optional.of(running));
     }
 
-    private void takeBack() throws Failure, InterruptedException {
-        // An interrupted thread could not run the commands that clean up.
+    private void cleanUp() throws Failure, InterruptedException {
+        // Clear the interrupt flag, or the cleanup commands could not run.
         boolean interrupted = Thread.interrupted();
         try {
             if (booted) {

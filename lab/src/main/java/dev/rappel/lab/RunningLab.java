@@ -8,25 +8,25 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A lab that is up.
+ * A running lab.
  *
- * @param cluster empty where only hosts were asked for
+ * @param cluster empty if the lab has hosts only
  */
 public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster) {
-    /** Ansible's YAML, ready for {@code -i}. */
+    /** Returns the path of the YAML inventory, for use with {@code -i}. */
     public Path inventory() {
         return hosts.folder().path().resolve("inventory.yml");
     }
 
-    /** The cluster, for commands that need one. */
+    /** Returns the cluster, or fails if the lab has none. */
     public LabCluster needCluster() throws Failure {
         return cluster.orElseThrow(() ->
                 Failure.of(Failure.Kind.USAGE, "lab " + name + " has no cluster")
-                        .why("it was made with --hosts-only")
+                        .why("it was created with --hosts-only")
                         .help("rappel lab down --name " + name + ", then up without --hosts-only"));
     }
 
-    /** The present state of the cluster; empty where there is none. */
+    /** Queries the cluster's status; empty if the lab has no cluster. */
     public Optional<ClusterStatus> clusterStatus() throws Failure, InterruptedException {
         return cluster.isPresent() ? Optional.of(cluster.get().status()) : Optional.empty();
     }

@@ -1,15 +1,15 @@
 /**
- * The lab: real hosts, real etcd of every minor, on one machine.
+ * The lab: real hosts running real etcd of any minor version, on one machine.
  *
- * <p>Hosts are containers that boot systemd and run OpenSSH; etcd is the binaries that operators
- * run. What is proven here is proven on real parts, and a user rehearses a downgrade here before
- * production is touched.
+ * <p>Hosts are containers that boot systemd and run OpenSSH, and etcd is the same binary that
+ * operators run. Tests run against it, and users rehearse a downgrade on it before touching
+ * production.
  *
- * <p>This room ties the others together: a lab has a name, a folder in the cache, hosts, at most
- * one cluster, and an inventory. Rooms below: {@code process} (programs of this machine), {@code
- * release} (etcd archives), {@code host} (Docker, image, network, hosts), {@code kubeadm} (hosts
- * whose etcd a kubelet runs), {@code cluster} (members, configuration, certificates, faults),
- * {@code load} (the client that counts).
+ * <p>This package ties the subpackages together: a lab has a name, a cache directory, hosts, at
+ * most one cluster, and an inventory. The subpackages are {@code process} (local commands), {@code
+ * release} (etcd archives), {@code host} (Docker, image, network, hosts), {@code kubeadm} (etcd run
+ * by a kubelet), {@code cluster} (members, configuration, certificates, faults) and {@code load}
+ * (the load client).
  */
 @NullMarked
 package dev.rappel.lab;

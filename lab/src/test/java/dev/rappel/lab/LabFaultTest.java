@@ -48,9 +48,11 @@ final class LabFaultTest {
     @Test
     void a_wrong_missing_or_needless_value_is_a_usage_error_with_an_example() {
         assertThat(refused("slow-network", Optional.empty()).help())
-                .isEqualTo("such as slow-network 50ms");
-        assertThat(refused("slow-network", Optional.of("soon")).help()).isEqualTo("write 50ms");
-        assertThat(refused("cut-ports", Optional.of("etcd")).help()).isEqualTo("write 2379,2380");
+                .isEqualTo("for example: slow-network 50ms");
+        assertThat(refused("slow-network", Optional.of("soon")).help())
+                .isEqualTo("for example: 50ms");
+        assertThat(refused("cut-ports", Optional.of("etcd")).help())
+                .isEqualTo("for example: 2379,2380");
         assertThat(refused("pause", Optional.of("10s")).what()).contains("takes no value");
         assertThat(refused("explode", Optional.empty()).help()).contains("cut-peers");
     }

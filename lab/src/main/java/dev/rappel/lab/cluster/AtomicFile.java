@@ -10,27 +10,28 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Files of this machine, written beside their place and renamed: never half there. */
+/** Writes local files atomically, through a temporary file and a rename. */
 final class AtomicFile {
     private AtomicFile() {}
 
-    /** One that everybody may read. */
+    /** Writes a world-readable file. */
     static void open(Path file, String text) throws Failure {
         save(file, text, "rw-r--r--");
     }
 
-    /** One that only its owner may read, from its first moment. */
+    /** Writes a file that is never readable by anyone but its owner. */
     static void secret(Path file, String text) throws Failure {
         save(file, text, "rw-------");
     }
 
     private static void save(Path file, String text, String mode) throws Failure {
         Set<PosixFilePermission> permissions = PosixFilePermissions.fromString(mode);
-        FileAttribute<Set<PosixFilePermission>> own =
+        FileAttribute<Set<PosixFilePermission>> ownerOnly =
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {
-            Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
-            Path part = Files.createTempFile(folder, "." + file.getFileName(), ".part", own);
+            Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
+            Path part =
+                    Files.createTempFile(directory, "." + file.getFileName(), ".part", ownerOnly);
             try {
                 Files.writeString(part, text);
                 Files.setPosixFilePermissions(part, permissions);

@@ -36,31 +36,35 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * The certificate authority of one cluster. It lives in a folder of this machine, beside the
- * certificate with which this machine is a client; members get theirs from {@link #issue}.
+ * A cluster's CA, stored in a local directory together with this machine's client certificate.
+ * Member certificates come from {@link #issue}.
  *
- * <p>BouncyCastle encodes, the JDK signs: no provider is registered.
+ * <p>BouncyCastle encodes and the JDK signs, so no security provider is registered.
  */
 public final class CertificateAuthority {
-    private static final Duration LIFE = Duration.ofDays(3650);
+    private static final Duration VALIDITY = Duration.ofDays(3650);
     private static final X500Principal NAME = new X500Principal("CN=etcd-ca");
 
-    private final Path folder;
-    private final KeyFormat form;
+    private final Path directory;
+    private final KeyFormat format;
     private final KeyPair key;
     private final X509Certificate certificate;
     private final Clock clock;
 
     private CertificateAuthority(
-            Path folder, KeyFormat form, KeyPair key, X509Certificate certificate, Clock clock) {
-        this.folder = folder;
-        this.form = form;
+            Path directory,
+            KeyFormat format,
+            KeyPair key,
+            X509Certificate certificate,
+            Clock clock) {
+        this.directory = directory;
+        this.format = format;
         this.key = key;
         this.certificate = certificate;
         this.clock = clock;
     }
 
-    /** A certificate and its key, as PEM. The text of the key is a secret. */
+    /** A PEM certificate and its private key, which must not be logged. */
     public record Identity(String certificate, String key) {
         @Override
         public String toString() {
@@ -68,92 +72,92 @@ public final class CertificateAuthority {
         }
     }
 
-    /**
-     * Makes a new authority and this machine's client certificate; what was in the folder is
-     * replaced.
-     */
-    public static CertificateAuthority create(Path folder, KeyFormat form, Clock clock)
+    /** Generates a new CA and this machine's client certificate, replacing any in the directory. */
+    public static CertificateAuthority create(Path directory, KeyFormat format, Clock clock)
             throws Failure {
-        KeyPair key = KeyPem.newKeyFor(form);
+        KeyPair key = KeyPem.newKeyFor(format);
         CertificateAuthority pki =
-                new CertificateAuthority(folder, form, key, ofAuthority(form, key, clock), clock);
+                new CertificateAuthority(
+                        directory, format, key, caCertificate(format, key, clock), clock);
         Identity client = pki.issue("rappel-lab", List.of(), pki.newKey());
-        // The authority's own key never leaves this machine, so its form is always the plain one.
-        AtomicFile.secret(folder.resolve("ca-key.pem"), KeyPem.of(KeyFormat.PKCS8, key));
+        // The CA key never leaves this machine, so it is always stored as PKCS#8.
+        AtomicFile.secret(directory.resolve("ca-key.pem"), KeyPem.of(KeyFormat.PKCS8, key));
         AtomicFile.open(pki.ca(), pki.caText());
         AtomicFile.open(pki.client(), client.certificate());
         AtomicFile.secret(pki.clientKey(), client.key());
         return pki;
     }
 
-    /** The authority that {@link #create} left in the folder. */
-    static CertificateAuthority open(Path folder, KeyFormat form, Clock clock) throws Failure {
+    /** Loads the CA that {@link #create} stored in the directory. */
+    static CertificateAuthority open(Path directory, KeyFormat format, Clock clock) throws Failure {
         try {
-            X509Certificate certificate = parse(Files.readString(folder.resolve("ca.pem")));
-            String pem = Files.readString(folder.resolve("ca-key.pem"));
+            X509Certificate certificate = parse(Files.readString(directory.resolve("ca.pem")));
+            String pem = Files.readString(directory.resolve("ca-key.pem"));
             var spec =
                     new PKCS8EncodedKeySpec(
                             Base64.getMimeDecoder()
                                     .decode(pem.replaceAll("-----[A-Z ]+-----", "")));
             var factory = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm());
             KeyPair key = new KeyPair(certificate.getPublicKey(), factory.generatePrivate(spec));
-            return new CertificateAuthority(folder, form, key, certificate, clock);
+            return new CertificateAuthority(directory, format, key, certificate, clock);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw Failure.of(
-                            Failure.Kind.FAILED,
-                            "cannot read the cluster's certificate authority in " + folder)
+            throw Failure.of(Failure.Kind.FAILED, "cannot read the cluster's CA in " + directory)
                     .why(String.valueOf(e.getMessage()))
-                    .help("make the cluster again")
+                    .help("recreate the cluster")
                     .cause(e);
         }
     }
 
-    /** The authority's certificate: whom to trust. */
+    /** Returns the path of the CA certificate. */
     public Path ca() {
-        return folder.resolve("ca.pem");
+        return directory.resolve("ca.pem");
     }
 
-    /** This machine's certificate as a client. */
+    /** Returns the path of this machine's client certificate. */
     public Path client() {
-        return folder.resolve("client.pem");
+        return directory.resolve("client.pem");
     }
 
-    /** Its key, in the form that was asked for; readable only by the user. */
+    /**
+     * Returns the path of the client key, which has the requested format and is readable only by
+     * its owner.
+     */
     public Path clientKey() {
-        return folder.resolve("client-key.pem");
+        return directory.resolve("client-key.pem");
     }
 
     String caText() throws Failure {
         return pem(certificate);
     }
 
-    /** Its key, for a program that issues certificates itself. */
+    /** Returns the CA key as PEM, for tools that issue their own certificates. */
     String keyText() {
         return KeyPem.of(KeyFormat.PKCS8, key);
     }
 
-    /** A key of the form that this authority deals in. */
+    /** Generates a key pair for this CA's key format. */
     public KeyPair newKey() {
-        return KeyPem.newKeyFor(form);
+        return KeyPem.newKeyFor(format);
     }
 
     /**
-     * A certificate for one end of a connection. With names it is good for servers and for clients
-     * (etcd calls itself with its server certificate, and a peer is both); without, for clients.
+     * Issues a certificate. With names, it is valid for server and client authentication (etcd
+     * connects to itself with its server certificate, and a peer is both); without, for client
+     * authentication only.
      *
      * @param names IP addresses and host names
-     * @param own the key that it is for
+     * @param keyPair the subject's key pair
      */
-    public Identity issue(String commonName, List<String> names, KeyPair own) throws Failure {
+    public Identity issue(String commonName, List<String> names, KeyPair keyPair) throws Failure {
         try {
             var ids = new JcaX509ExtensionUtils();
             JcaX509v3CertificateBuilder builder =
-                    builder(new X500Principal("CN=" + commonName), own, clock);
+                    builder(new X500Principal("CN=" + commonName), keyPair, clock);
             builder.addExtension(
                     Extension.keyUsage,
                     true,
                     new KeyUsage(
-                            form == KeyFormat.PKCS1
+                            format == KeyFormat.PKCS1
                                     ? KeyUsage.digitalSignature | KeyUsage.keyEncipherment
                                     : KeyUsage.digitalSignature));
             builder.addExtension(Extension.extendedKeyUsage, false, purposes(!names.isEmpty()));
@@ -163,28 +167,30 @@ public final class CertificateAuthority {
                     false,
                     ids.createAuthorityKeyIdentifier(certificate));
             if (!names.isEmpty()) {
-                builder.addExtension(Extension.subjectAlternativeName, false, alternatives(names));
+                builder.addExtension(
+                        Extension.subjectAlternativeName, false, subjectAltNames(names));
             }
-            return new Identity(pem(signed(builder, form, key)), KeyPem.of(form, own));
+            return new Identity(pem(signed(builder, format, key)), KeyPem.of(format, keyPair));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw unmade(e);
+            throw generationFailure(e);
         }
     }
 
     /**
-     * Writes the certificates and keys of a member into a folder, under the names that members'
-     * options have for them: for a member that somebody else sets up.
+     * Writes a member's certificates and keys to a directory, under the file names used in member
+     * options. For members that the lab does not install itself.
      */
     public void issueMember(Path into, String host, String address) throws Failure {
-        KeyPair own = newKey();
+        KeyPair keyPair = newKey();
         for (String end : List.of("server", "peer")) {
-            Identity identity = issue(host, List.of(address, "127.0.0.1", "localhost", host), own);
+            Identity identity =
+                    issue(host, List.of(address, "127.0.0.1", "localhost", host), keyPair);
             AtomicFile.open(into.resolve(end + ".pem"), identity.certificate());
             AtomicFile.secret(into.resolve(end + "-key.pem"), identity.key());
         }
     }
 
-    private static X509Certificate ofAuthority(KeyFormat form, KeyPair key, Clock clock)
+    private static X509Certificate caCertificate(KeyFormat format, KeyPair key, Clock clock)
             throws Failure {
         try {
             JcaX509v3CertificateBuilder builder = builder(NAME, key, clock);
@@ -197,29 +203,31 @@ public final class CertificateAuthority {
                     Extension.subjectKeyIdentifier,
                     false,
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key.getPublic()));
-            return signed(builder, form, key);
+            return signed(builder, format, key);
         } catch (CertIOException | GeneralSecurityException | OperatorCreationException e) {
-            throw unmade(e);
+            throw generationFailure(e);
         }
     }
 
     private static JcaX509v3CertificateBuilder builder(
-            X500Principal subject, KeyPair own, Clock clock) {
+            X500Principal subject, KeyPair keyPair, Clock clock) {
         Instant now = clock.instant();
         return new JcaX509v3CertificateBuilder(
                 NAME,
                 new BigInteger(120, new SecureRandom()).setBit(120),
-                // An hour back: hosts whose clocks are a little behind accept it at once.
+                // Backdated by an hour to tolerate clock skew.
                 Date.from(now.minus(Duration.ofHours(1))),
-                Date.from(now.plus(LIFE)),
+                Date.from(now.plus(VALIDITY)),
                 subject,
-                own.getPublic());
+                keyPair.getPublic());
     }
 
     private static X509Certificate signed(
-            JcaX509v3CertificateBuilder builder, KeyFormat form, KeyPair by)
+            JcaX509v3CertificateBuilder builder, KeyFormat format, KeyPair signingKey)
             throws GeneralSecurityException, OperatorCreationException {
-        var signer = new JcaContentSignerBuilder(KeyPem.signature(form)).build(by.getPrivate());
+        var signer =
+                new JcaContentSignerBuilder(KeyPem.signature(format))
+                        .build(signingKey.getPrivate());
         return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     }
 
@@ -232,7 +240,7 @@ public final class CertificateAuthority {
                         : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth});
     }
 
-    private static GeneralNames alternatives(List<String> names) {
+    private static GeneralNames subjectAltNames(List<String> names) {
         return new GeneralNames(
                 names.stream()
                         .map(name ->
@@ -255,12 +263,12 @@ public final class CertificateAuthority {
         try {
             return KeyPem.pem("CERTIFICATE", certificate.getEncoded());
         } catch (GeneralSecurityException e) {
-            throw unmade(e);
+            throw generationFailure(e);
         }
     }
 
-    private static Failure unmade(Exception e) {
-        return Failure.of(Failure.Kind.FAILED, "cannot make a certificate")
+    private static Failure generationFailure(Exception e) {
+        return Failure.of(Failure.Kind.FAILED, "cannot generate a certificate")
                 .why(String.valueOf(e.getMessage()))
                 .cause(e);
     }

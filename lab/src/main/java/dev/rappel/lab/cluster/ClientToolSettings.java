@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The settings with which programs on a member's host reach etcd: the member's own server
- * certificate.
+ * Connection settings for curl and etcdctl on a member's host. They authenticate with the member's
+ * server certificate.
  */
 final class ClientToolSettings {
     private ClientToolSettings() {}
@@ -27,7 +27,7 @@ final class ClientToolSettings {
         };
     }
 
-    /** The variables that etcdctl reads. */
+    /** Returns the environment variables for etcdctl. */
     static Map<String, String> etcdctl(TlsMode tls, List<String> clientUrls) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("ETCDCTL_ENDPOINTS", String.join(",", clientUrls));
@@ -42,14 +42,14 @@ final class ClientToolSettings {
         return variables;
     }
 
-    /** Whether the words of an etcdctl command have the option of that variable already. */
-    static boolean isGiven(String variable, String... words) {
+    /** Whether the etcdctl arguments already contain the flag that corresponds to the variable. */
+    static boolean isGiven(String variable, String... args) {
         String option =
                 "--"
                         + variable.substring("ETCDCTL_".length())
                                 .toLowerCase(Locale.ROOT)
                                 .replace('_', '-');
-        return Arrays.stream(words)
-                .anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
+        return Arrays.stream(args)
+                .anyMatch(arg -> arg.equals(option) || arg.startsWith(option + "="));
     }
 }

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** The making of a cluster, from empty hosts to members that answer. */
+/** Installs a cluster on empty hosts and waits until its members respond. */
 final class ClusterInstallation {
     private ClusterInstallation() {}
 
@@ -23,9 +23,9 @@ final class ClusterInstallation {
             ClusterSpec spec,
             List<LabHost> hosts,
             Release release,
-            Path folder,
+            Path directory,
             ProgressListener progress,
-            Duration patience)
+            Duration timeout)
             throws Failure, InterruptedException {
         if (hosts.size() != spec.hosts()) {
             throw Failure.of(
@@ -36,54 +36,59 @@ final class ClusterInstallation {
         if (!release.version().equals(spec.version())) {
             throw Failure.of(
                     Failure.Kind.USAGE,
-                    "etcd " + release.version() + " cannot be a cluster of " + spec.version());
+                    "etcd "
+                            + release.version()
+                            + " does not match the requested cluster version "
+                            + spec.version());
         }
         try (ProgressListener.Step step =
                 progress.start("etcd " + spec.version() + ": " + spec.members() + " members")) {
-            boolean whole = false;
+            boolean succeeded = false;
             try {
-                LabCluster cluster = make(spec, hosts, release, folder, step, patience);
-                whole = true;
-                step.done("all answer");
+                LabCluster cluster = install(spec, hosts, release, directory, step, timeout);
+                succeeded = true;
+                step.done("all ready");
                 return cluster;
             } finally {
-                if (!whole) {
-                    clearAfterFailure(hosts, folder);
+                if (!succeeded) {
+                    clearAfterFailure(hosts, directory);
                 }
             }
         }
     }
 
-    private static LabCluster make(
+    private static LabCluster install(
             ClusterSpec spec,
             List<LabHost> hosts,
             Release release,
-            Path folder,
+            Path directory,
             ProgressListener.Step step,
-            Duration patience)
+            Duration timeout)
             throws Failure, InterruptedException {
-        step.now("taking away what was there");
-        ClusterMetadataFile.forget(folder);
+        step.now("removing any previous installation");
+        ClusterMetadataFile.forget(directory);
         MemberInstallation.clear(hosts);
         step.now("installing");
 
         List<LabHost> voting = hosts.subList(0, spec.members());
-        List<PlacedMember> seats = voting.stream().map(host -> seat(spec, host, false)).toList();
-        Optional<CertificateAuthority> pki = pki(spec, folder);
+        List<PlacedMember> placedMembers =
+                voting.stream().map(host -> place(spec, host, false)).toList();
+        Optional<CertificateAuthority> pki = pki(spec, directory);
         MemberInstallation installation =
-                new MemberInstallation(spec, pki, release, newToken(), patience);
-        List<LabMember> all = seats.stream().map(PlacedMember::member).toList();
+                new MemberInstallation(spec, pki, release, newToken(), timeout);
+        List<LabMember> all = placedMembers.stream().map(PlacedMember::member).toList();
         Parallel.untilFailure(
-                seats,
-                seat -> {
-                    installation.install(seat.host(), step);
-                    installation.begin(seat, all, MemberOptions.Birth.NEW);
-                    return seat;
+                placedMembers,
+                placed -> {
+                    installation.install(placed.host(), step);
+                    installation.begin(placed, all, MemberOptions.Birth.NEW);
+                    return placed;
                 });
         step.now("waiting for the members");
-        installation.readiness().await(seats, step);
-        LabCluster cluster = new LabCluster(spec, installation.token(), seats, folder, pki);
-        awaitWhole(cluster, patience);
+        installation.readiness().await(placedMembers, step);
+        LabCluster cluster =
+                new LabCluster(spec, installation.token(), placedMembers, directory, pki);
+        awaitHealthy(cluster, timeout);
         if (spec.learner()) {
             cluster = join(cluster, hosts.getLast(), installation, step);
         }
@@ -96,17 +101,17 @@ final class ClusterInstallation {
             LabHost host,
             Release release,
             ProgressListener progress,
-            Duration patience)
+            Duration timeout)
             throws Failure, InterruptedException {
         try (ProgressListener.Step step = progress.start("etcd: learner " + host.name())) {
             MemberInstallation.clear(List.of(host));
             MemberInstallation installation =
                     new MemberInstallation(
-                            cluster.spec(), cluster.pki(), release, cluster.token(), patience);
-            LabCluster bigger = join(cluster, host, installation, step);
-            ClusterMetadataFile.save(bigger);
+                            cluster.spec(), cluster.pki(), release, cluster.token(), timeout);
+            LabCluster extended = join(cluster, host, installation, step);
+            ClusterMetadataFile.save(extended);
             step.done();
-            return bigger;
+            return extended;
         }
     }
 
@@ -117,25 +122,25 @@ final class ClusterInstallation {
             ProgressListener.Step step)
             throws Failure, InterruptedException {
         step.now("adding " + host.name() + " as a learner");
-        PlacedMember learner = seat(cluster.spec(), host, true);
+        PlacedMember learner = place(cluster.spec(), host, true);
         installation.install(host, step);
         add(cluster, learner.member(), installation.patience());
-        List<PlacedMember> seats = new ArrayList<>(cluster.seats());
-        seats.add(learner);
-        List<LabMember> all = seats.stream().map(PlacedMember::member).toList();
+        List<PlacedMember> placedMembers = new ArrayList<>(cluster.seats());
+        placedMembers.add(learner);
+        List<LabMember> all = placedMembers.stream().map(PlacedMember::member).toList();
         installation.begin(learner, all, MemberOptions.Birth.JOINS);
         installation.readiness().await(List.of(learner), step);
         return new LabCluster(
-                cluster.spec(), cluster.token(), seats, cluster.folder(), cluster.pki());
+                cluster.spec(), cluster.token(), placedMembers, cluster.folder(), cluster.pki());
     }
 
     /**
-     * A cluster takes nobody in before its members have been connected for 5 s (etcd&#39;s {@code
-     * HealthInterval}): a young one says "unhealthy cluster" until then.
+     * Adds the learner, retrying on "unhealthy cluster": etcd rejects new members until the
+     * existing ones have been connected for 5 s ({@code HealthInterval}).
      */
-    private static void add(LabCluster cluster, LabMember learner, Duration patience)
+    private static void add(LabCluster cluster, LabMember learner, Duration timeout)
             throws Failure, InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             LocalCommand.Result added =
                     cluster.etcdctl(
@@ -156,17 +161,20 @@ final class ClusterInstallation {
     }
 
     /**
-     * Waits until all members agree on a leader: on a busy machine they elect once more after each
-     * has answered.
+     * Waits until all members agree on a leader. On a busy machine another election may follow
+     * their first responses.
      */
-    private static void awaitWhole(LabCluster cluster, Duration patience)
+    private static void awaitHealthy(LabCluster cluster, Duration timeout)
             throws Failure, InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         ClusterStatus status = cluster.status();
         while (!status.whole()) {
             if (System.nanoTime() > end) {
-                throw Failure.of(Failure.Kind.FAILED, "the new cluster is not whole")
-                        .why(status.leader().isPresent() ? "a member does not answer" : "no leader")
+                throw Failure.of(Failure.Kind.FAILED, "the new cluster is not healthy")
+                        .why(
+                                status.leader().isPresent()
+                                        ? "a member is not responding"
+                                        : "no leader")
                         .evidence(
                                 status.members().stream().map(LabMemberStatus::toString).toList());
             }
@@ -175,19 +183,19 @@ final class ClusterInstallation {
         }
     }
 
-    private static PlacedMember seat(ClusterSpec spec, LabHost host, boolean learner) {
+    private static PlacedMember place(ClusterSpec spec, LabHost host, boolean learner) {
         return new PlacedMember(
                 LabMember.of(host.name(), host.address(), spec.tls(), learner), host);
     }
 
-    private static Optional<CertificateAuthority> pki(ClusterSpec spec, Path folder)
+    private static Optional<CertificateAuthority> pki(ClusterSpec spec, Path directory)
             throws Failure {
         return switch (spec.tls()) {
             case TlsMode.Off() -> Optional.empty();
-            case TlsMode.Mutual(KeyFormat form) ->
+            case TlsMode.Mutual(KeyFormat format) ->
                     Optional.of(
                             CertificateAuthority.create(
-                                    folder.resolve("pki"), form, Clock.systemUTC()));
+                                    directory.resolve("pki"), format, Clock.systemUTC()));
         };
     }
 
@@ -197,14 +205,14 @@ final class ClusterInstallation {
         return "rappel-" + HexFormat.of().formatHex(bytes);
     }
 
-    /** Clears the hosts, also when the thread is interrupted. */
-    private static void clearAfterFailure(List<LabHost> hosts, Path folder) throws Failure {
+    /** Removes etcd from the hosts, even if the thread is interrupted. */
+    private static void clearAfterFailure(List<LabHost> hosts, Path directory) throws Failure {
         boolean interrupted = Thread.interrupted();
         try {
-            ClusterMetadataFile.forget(folder);
+            ClusterMetadataFile.forget(directory);
             LabCluster.wipe(hosts);
         } catch (Failure e) {
-            // The first failure is the one to tell; what is left goes at the next start.
+            // Report the original failure instead. The next start removes any leftovers.
             return;
         } catch (InterruptedException e) {
             interrupted = true;

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The record of a cluster on this machine between two commands: {@code cluster.json} in the lab's
- * folder. Only what cannot change by itself; how the cluster is, its members say.
+ * Persists a cluster's static configuration between commands, as {@code cluster.json} in the lab
+ * directory. Runtime state is always queried from the members.
  */
 final class ClusterMetadataFile {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -44,36 +44,36 @@ final class ClusterMetadataFile {
         root.set("environment", JSON.valueToTree(spec.environment()));
         root.put("token", cluster.token());
         ArrayNode hosts = root.putArray("hosts");
-        for (PlacedMember seat : cluster.seats()) {
+        for (PlacedMember placed : cluster.seats()) {
             hosts.addObject()
-                    .put("name", seat.member().name())
-                    .put("learner", seat.member().learner());
+                    .put("name", placed.member().name())
+                    .put("learner", placed.member().learner());
         }
         AtomicFile.open(file(cluster.folder()), root.toPrettyString() + "\n");
     }
 
     /**
-     * @param hosts all of the lab's; those without a member are passed over
-     * @return empty when there is no record
+     * @param hosts all hosts of the lab; those without a member are ignored
+     * @return empty if the file does not exist
      */
-    static Optional<LabCluster> load(Path folder, List<LabHost> hosts) throws Failure {
-        Path file = file(folder);
+    static Optional<LabCluster> load(Path directory, List<LabHost> hosts) throws Failure {
+        Path file = file(directory);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         try {
             JsonNode root = JSON.readTree(Files.readString(file));
             ClusterSpec spec = spec(root);
-            List<PlacedMember> seats = new ArrayList<>();
-            for (JsonNode one : root.path("hosts")) {
-                String name = one.path("name").asText();
+            List<PlacedMember> placedMembers = new ArrayList<>();
+            for (JsonNode entry : root.path("hosts")) {
+                String name = entry.path("name").asText();
                 LabHost host =
                         hosts.stream()
                                 .filter(h -> h.name().equals(name))
                                 .findFirst()
-                                .orElseThrow(() -> unreadable(file, "there is no host " + name));
-                boolean learner = one.path("learner").asBoolean();
-                seats.add(
+                                .orElseThrow(() -> unreadable(file, "unknown host " + name));
+                boolean learner = entry.path("learner").asBoolean();
+                placedMembers.add(
                         new PlacedMember(
                                 LabMember.of(name, host.address(), spec.tls(), learner), host));
             }
@@ -83,10 +83,11 @@ final class ClusterMetadataFile {
                         case TlsMode.Mutual(KeyFormat form) ->
                                 Optional.of(
                                         CertificateAuthority.open(
-                                                folder.resolve("pki"), form, Clock.systemUTC()));
+                                                directory.resolve("pki"), form, Clock.systemUTC()));
                     };
             return Optional.of(
-                    new LabCluster(spec, root.path("token").asText(), seats, folder, pki));
+                    new LabCluster(
+                            spec, root.path("token").asText(), placedMembers, directory, pki));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw unreadable(file, String.valueOf(e.getMessage())).cause(e);
         } catch (IOException e) {
@@ -94,11 +95,11 @@ final class ClusterMetadataFile {
         }
     }
 
-    static void forget(Path folder) throws Failure {
+    static void forget(Path directory) throws Failure {
         try {
-            Files.deleteIfExists(file(folder));
+            Files.deleteIfExists(file(directory));
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot remove " + file(folder))
+            throw Failure.of(Failure.Kind.FAILED, "cannot remove " + file(directory))
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }
@@ -124,8 +125,8 @@ final class ClusterMetadataFile {
         return spec;
     }
 
-    private static Path file(Path folder) {
-        return folder.resolve("cluster.json");
+    private static Path file(Path directory) {
+        return directory.resolve("cluster.json");
     }
 
     private static Failure unreadable(Path file, String why) {

@@ -9,13 +9,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A cluster as asked for. Start from {@link #of} and say what differs.
+ * The requested configuration of a cluster. Start from {@link #of} and override the defaults.
  *
- * @param members voters: 1, 3 or 5
- * @param separateWal the write-ahead log in a directory of its own
- * @param learner one member more, on one host more, that does not vote
- * @param flags more etcd options, by their names without dashes; given in the way of the style
- * @param environment more variables for the unit, {@code Environment=}
+ * @param members the number of voters: 1, 3 or 5
+ * @param separateWal whether the write-ahead log has its own directory
+ * @param learner whether to add a learner on an extra host
+ * @param flags extra etcd options, keyed by name without leading dashes and written according to
+ *     the style
+ * @param environment extra {@code Environment=} variables for the unit
  */
 public record ClusterSpec(
         int members,
@@ -29,13 +30,13 @@ public record ClusterSpec(
         Map<String, String> environment) {
 
     /**
-     * The letters that mean the same in a unit, a shell, an environment file and YAML; no option of
-     * etcd needs another.
+     * Characters that mean the same in a unit, a shell, an environment file and YAML. No etcd
+     * option needs others.
      */
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9._:/,=@+*\\[\\]-]*");
 
-    /** The options that the lab itself sets to find its way. */
-    private static final Set<String> OWN =
+    /** Options that the lab sets itself and that cannot be overridden. */
+    private static final Set<String> RESERVED_FLAGS =
             Set.of(
                     "config-file",
                     "name",
@@ -60,26 +61,26 @@ public record ClusterSpec(
 
     public ClusterSpec {
         if (style == ConfigStyle.KUBEADM && tls instanceof TlsMode.Off) {
-            tls = TlsMode.mutual(KeyFormat.PKCS8); // kubeadm makes no others
+            tls = TlsMode.mutual(KeyFormat.PKCS8); // kubeadm always uses mutual TLS
         }
         flags = Collections.unmodifiableMap(new LinkedHashMap<>(flags));
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     }
 
     /**
-     * A cluster without TLS, configured by flags.
+     * Returns a spec without TLS, configured by flags.
      *
-     * @throws Failure of kind USAGE for a number of members that no cluster should have
+     * @throws Failure USAGE unless the member count is 1, 3 or 5
      */
     public static ClusterSpec of(int members, EtcdVersion version) throws Failure {
         if (members != 1 && members != 3 && members != 5) {
             throw Failure.of(
                             Failure.Kind.USAGE,
-                            "a cluster of " + members + " members cannot be made")
+                            "cannot create a cluster of " + members + " members")
                     .why(
                             members < 1 || members > 5
-                                    ? "the lab makes clusters of 1, 3 or 5 members"
-                                    : "an even number of members bears no more failures than one member less")
+                                    ? "the lab supports clusters of 1, 3 or 5 members"
+                                    : "an even number of members tolerates no more failures than one member fewer")
                     .help("use --members 1, 3 or 5");
         }
         return new ClusterSpec(
@@ -119,19 +120,19 @@ public record ClusterSpec(
                 members, version, tls, style, separateWal, learner, restart, flags, environment);
     }
 
-    /** Sets the number of log entries that a member applies between two raft snapshots. */
+    /** Sets the number of applied log entries between raft snapshots. */
     public ClusterSpec snapshotCount(long entries) throws Failure {
         return flag("snapshot-count", Long.toString(entries));
     }
 
     /**
-     * @throws Failure of kind USAGE for a name or value that cannot be written in every style
+     * @throws Failure USAGE if the name or value cannot be written in every style
      */
     public ClusterSpec flag(String name, String value) throws Failure {
         check(FLAG, name, "name of an etcd option");
         check(VALUE, value, "value of the etcd option " + name);
-        if (OWN.contains(name)) {
-            throw Failure.of(Failure.Kind.USAGE, "the option " + name + " cannot be given")
+        if (RESERVED_FLAGS.contains(name)) {
+            throw Failure.of(Failure.Kind.USAGE, "the option " + name + " cannot be overridden")
                     .why("the lab sets it");
         }
         Map<String, String> more = new LinkedHashMap<>(flags);
@@ -141,7 +142,7 @@ public record ClusterSpec(
     }
 
     /**
-     * @throws Failure of kind USAGE for a name or value that cannot be written in a unit
+     * @throws Failure USAGE if the name or value cannot be written in a unit
      */
     public ClusterSpec variable(String name, String value) throws Failure {
         check(VARIABLE, name, "name of a variable");
@@ -152,15 +153,15 @@ public record ClusterSpec(
                 members, version, tls, style, separateWal, learner, restart, flags, more);
     }
 
-    /** The number of hosts that it needs. */
+    /** Returns the number of hosts required. */
     public int hosts() {
         return members + (learner ? 1 : 0);
     }
 
     private static void check(Pattern allowed, String text, String what) throws Failure {
         if (!allowed.matcher(text).matches()) {
-            throw Failure.of(Failure.Kind.USAGE, "'" + text + "' cannot be the " + what)
-                    .why("it has letters other than " + allowed.pattern());
+            throw Failure.of(Failure.Kind.USAGE, "'" + text + "' is not a valid " + what)
+                    .why("it must match " + allowed.pattern());
         }
     }
 }

@@ -3,13 +3,13 @@ package dev.rappel.lab.cluster;
 import java.util.List;
 import java.util.Optional;
 
-/** All members, each asked on its own host at about the same time. */
+/** The status of all members, each queried on its own host at about the same time. */
 public record ClusterStatus(List<LabMemberStatus> members) {
     public ClusterStatus {
         members = List.copyOf(members);
     }
 
-    /** The leader, when exactly one member says that it is. */
+    /** Returns the leader if exactly one member claims leadership. */
     public Optional<LabMember> leader() {
         List<LabMember> leaders =
                 members.stream()
@@ -19,14 +19,14 @@ public record ClusterStatus(List<LabMemberStatus> members) {
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
 
-    /** Whether every member answers and one leads. */
+    /** Whether every member responds and there is a leader. */
     public boolean whole() {
         return leader().isPresent() && members.stream().allMatch(m -> m.answer().isPresent());
     }
 
     /**
-     * Whether the cluster's version is that of its members, and the storage's with it where they
-     * report one. A cluster just born says 3.0 for its first seconds.
+     * Whether the cluster version, and the storage version where reported, match the members'
+     * version. A new cluster reports 3.0 for its first few seconds.
      */
     public boolean settled() {
         return whole()
@@ -36,9 +36,9 @@ public record ClusterStatus(List<LabMemberStatus> members) {
     }
 
     private static boolean settled(LabMemberStatus.Answer answer) {
-        String own = answer.version().minorLine() + ".0";
+        String expected = answer.version().minorLine() + ".0";
         boolean reportsStorage = answer.version().minor() >= 6;
-        return answer.clusterVersion().equals(own)
-                && (!reportsStorage || answer.storageVersion().equals(Optional.of(own)));
+        return answer.clusterVersion().equals(expected)
+                && (!reportsStorage || answer.storageVersion().equals(Optional.of(expected)));
     }
 }

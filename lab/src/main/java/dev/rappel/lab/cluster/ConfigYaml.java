@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Options as etcd&#39;s YAML file wants them: TLS options in two nested maps, durations as whole
- * nanoseconds, numbers and booleans bare. etcd ignores a key that it does not know and refuses a
- * value of the wrong type.
+ * Renders options in etcd's YAML format: TLS options in two nested maps, durations as integer
+ * nanoseconds, numbers and booleans unquoted. etcd ignores unknown keys and rejects values of the
+ * wrong type.
  */
 final class ConfigYaml {
-    /** Text in etcd, also where it looks like a number. */
-    private static final Set<String> TEXT =
+    /** Options that are strings even if they look like numbers. */
+    private static final Set<String> STRING_OPTIONS =
             Set.of("name", "initial-cluster-token", "auto-compaction-retention");
 
     private static final Set<String> LISTS = Set.of("log-outputs", "cipher-suites");
@@ -28,7 +28,7 @@ final class ConfigYaml {
                     "trusted-ca-file",
                     "auto-tls");
     private static final Pattern DURATION = Pattern.compile("(\\d+)(h|m|s|ms|us|ns)");
-    private static final Pattern NUMBER_OR_TRUTH = Pattern.compile("-?\\d+|true|false");
+    private static final Pattern NUMBER_OR_BOOLEAN = Pattern.compile("-?\\d+|true|false");
 
     private ConfigYaml() {}
 
@@ -66,12 +66,12 @@ final class ConfigYaml {
         if (LISTS.contains(flag)) {
             return "[" + value + "]";
         }
-        if (!TEXT.contains(flag)) {
+        if (!STRING_OPTIONS.contains(flag)) {
             Matcher duration = DURATION.matcher(value);
             if (duration.matches()) {
                 return nanoseconds(duration.group(1), duration.group(2));
             }
-            if (NUMBER_OR_TRUTH.matcher(value).matches()) {
+            if (NUMBER_OR_BOOLEAN.matcher(value).matches()) {
                 return value;
             }
         }
@@ -79,7 +79,7 @@ final class ConfigYaml {
     }
 
     private static String nanoseconds(String count, String unit) {
-        long each =
+        long nanosPerUnit =
                 switch (unit) {
                     case "h" -> 3_600_000_000_000L;
                     case "m" -> 60_000_000_000L;
@@ -88,6 +88,6 @@ final class ConfigYaml {
                     case "us" -> 1_000L;
                     default -> 1L;
                 };
-        return new BigDecimal(count).multiply(BigDecimal.valueOf(each)).toPlainString();
+        return new BigDecimal(count).multiply(BigDecimal.valueOf(nanosPerUnit)).toPlainString();
     }
 }

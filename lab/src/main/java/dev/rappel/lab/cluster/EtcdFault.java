@@ -2,20 +2,17 @@ package dev.rappel.lab.cluster;
 
 import dev.rappel.engine.text.Failure;
 
-/** A fault of etcd itself. Faults of hosts and networks are the hosts'. */
+/** A fault of the etcd process or binary, as opposed to its host or network. */
 public enum EtcdFault {
     /**
-     * The program is another one: it ends at its start with status 127, saying that it was linked
-     * against a newer C library, as a binary built for another distribution does. The process that
-     * runs goes on; the next start fails. Lasts until undone.
+     * Replaces the binary with one that exits with status 127 and a glibc version error, like a
+     * binary built for another distribution. The running process is unaffected; the next start
+     * fails. Lasts until undone.
      */
     BROKEN_BINARY("broken-binary"),
-    /** The process gets SIGKILL. What follows is up to the unit's {@code Restart=}. Momentary. */
+    /** Sends SIGKILL once. The unit's {@code Restart=} decides what happens next. */
     KILLED("kill-etcd"),
-    /**
-     * The process gets SIGSTOP: its ports accept connections, and nothing answers. Lasts until
-     * undone.
-     */
+    /** Sends SIGSTOP: the ports accept connections, but nothing responds. Lasts until undone. */
     FROZEN("freeze-etcd");
 
     private final String word;
@@ -24,13 +21,13 @@ public enum EtcdFault {
         this.word = word;
     }
 
-    /** The word that users type. */
+    /** Returns the command-line name. */
     public String word() {
         return word;
     }
 
     /**
-     * @throws Failure of kind USAGE when there is no such fault
+     * @throws Failure USAGE if the fault is unknown
      */
     public static EtcdFault of(String word) throws Failure {
         for (EtcdFault fault : values()) {
@@ -38,7 +35,7 @@ public enum EtcdFault {
                 return fault;
             }
         }
-        throw Failure.of(Failure.Kind.USAGE, "there is no etcd fault '" + word + "'")
+        throw Failure.of(Failure.Kind.USAGE, "unknown etcd fault '" + word + "'")
                 .help("use one of: broken-binary, kill-etcd, freeze-etcd");
     }
 }

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Faults of etcd on the members of one cluster. Which are active is read from the hosts, so another
- * process finds and undoes them.
+ * Injects and undoes etcd faults on a cluster's members. Active faults are read from the hosts, so
+ * another process can list and undo them.
  */
 public final class EtcdFaults {
-    private static final String BREAK =
+    private static final String BREAK_BINARY =
             """
             set -eu
             etcd=$1
@@ -27,7 +27,7 @@ public final class EtcdFaults {
             mv "$etcd.part" "$etcd"
             """;
 
-    private static final String MEND =
+    private static final String RESTORE_BINARY =
             """
             set -eu
             [ ! -e "$1.rappel-original" ] || mv "$1.rappel-original" "$1"
@@ -41,7 +41,7 @@ public final class EtcdFaults {
             }
             """;
 
-    private static final String SEEN =
+    private static final String LIST_FAULTS =
             """
             [ ! -e "$1.rappel-original" ] || echo broken-binary
             pid=$(systemctl show --value --property=MainPID etcd)
@@ -56,43 +56,41 @@ public final class EtcdFaults {
         this.cluster = cluster;
     }
 
-    /** Idempotent: a fault that is there already stays as it is. */
+    /** Injects a fault. Does nothing if it is already active. */
     public void inject(String member, EtcdFault fault) throws Failure, InterruptedException {
-        PlacedMember seat = cluster.seat(member);
+        PlacedMember placed = cluster.seat(member);
         switch (fault) {
-            case BROKEN_BINARY -> seat.expect("breaking etcd's binary", BREAK, etcd());
-            case KILLED -> seat.expect("killing etcd", "systemctl kill --signal=KILL etcd");
-            case FROZEN -> seat.expect("freezing etcd", "systemctl kill --signal=STOP etcd");
+            case BROKEN_BINARY -> placed.expect("breaking etcd's binary", BREAK_BINARY, etcd());
+            case KILLED -> placed.expect("killing etcd", "systemctl kill --signal=KILL etcd");
+            case FROZEN -> placed.expect("freezing etcd", "systemctl kill --signal=STOP etcd");
         }
     }
 
-    /**
-     * Takes it back, and waits until the member answers again; a unit that has given up is started.
-     */
-    public void undo(String member, EtcdFault fault, Duration patience)
+    /** Undoes a fault, starts the unit if it is down, and waits until the member responds. */
+    public void undo(String member, EtcdFault fault, Duration timeout)
             throws Failure, InterruptedException {
-        PlacedMember seat = cluster.seat(member);
+        PlacedMember placed = cluster.seat(member);
         switch (fault) {
-            case BROKEN_BINARY -> seat.expect("putting etcd's binary back", MEND, etcd());
+            case BROKEN_BINARY -> placed.expect("restoring etcd's binary", RESTORE_BINARY, etcd());
             case KILLED -> {}
-            case FROZEN -> seat.expect("waking etcd", "systemctl kill --signal=CONT etcd");
+            case FROZEN -> placed.expect("resuming etcd", "systemctl kill --signal=CONT etcd");
         }
-        seat.expect("starting etcd", START_IF_DOWN);
-        // Any version is right: a run may have changed it.
-        new ReadinessCheck(Optional.empty(), cluster.spec().tls(), patience).await(seat);
+        placed.expect("starting etcd", START_IF_DOWN);
+        // Accept any version: a playbook run may have changed it.
+        new ReadinessCheck(Optional.empty(), cluster.spec().tls(), timeout).await(placed);
     }
 
-    /** The lasting faults that the member has now. */
+    /** Returns the persistent faults that are active on the member. */
     public Set<EtcdFault> active(String member) throws Failure, InterruptedException {
-        List<String> words =
+        List<String> names =
                 cluster.seat(member)
-                        .expect("looking for faults", SEEN, etcd())
+                        .expect("checking for faults", LIST_FAULTS, etcd())
                         .out()
                         .lines()
                         .toList();
         Set<EtcdFault> faults = EnumSet.noneOf(EtcdFault.class);
-        for (String word : words) {
-            faults.add(EtcdFault.of(word));
+        for (String name : names) {
+            faults.add(EtcdFault.of(name));
         }
         return faults;
     }

@@ -1,10 +1,10 @@
 package dev.rappel.lab.cluster;
 
 /**
- * A file of a member, as it stands on the host.
+ * A file to install on a member's host.
  *
- * @param mode as chmod takes it: {@code 0600}
- * @param owner a user's name; the group is the user's own
+ * @param mode the octal mode, such as {@code 0600}
+ * @param owner the user name, also used as the group name
  */
 record InstalledFile(String path, String mode, String owner, String text) {
     static InstalledFile ofRoot(String path, String text) {

@@ -9,7 +9,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * Files as one tar archive, to be unpacked at the root; owners are names, for the host to look up.
+ * Packs files into a tar archive to be extracted at {@code /}. Owners are stored by name and
+ * resolved on the host.
  */
 final class InstalledFileArchive {
     private InstalledFileArchive() {}
@@ -29,7 +30,7 @@ final class InstalledFileArchive {
                 tar.closeArchiveEntry();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("memory does not fail to be written", e);
+            throw new UncheckedIOException("cannot write the in-memory archive", e);
         }
         return bytes.toByteArray();
     }

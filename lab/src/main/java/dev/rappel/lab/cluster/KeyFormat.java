@@ -2,9 +2,9 @@ package dev.rappel.lab.cluster;
 
 import dev.rappel.engine.text.Failure;
 
-/** The kind of a private key and the PEM form it is kept in. */
+/** The algorithm and PEM encoding of a private key. */
 public enum KeyFormat {
-    /** {@code PRIVATE KEY}, EC P-256: what newer openssl commands write. */
+    /** {@code PRIVATE KEY}, EC P-256: written by newer openssl commands. */
     PKCS8("pkcs8"),
     /** {@code RSA PRIVATE KEY}, 2048 bit: cfssl with {@code "algo": "rsa"}, openssl before 3. */
     PKCS1("pkcs1"),
@@ -17,13 +17,13 @@ public enum KeyFormat {
         this.word = word;
     }
 
-    /** The word that users type. */
+    /** Returns the command-line name. */
     public String word() {
         return word;
     }
 
     /**
-     * @throws Failure of kind USAGE when there is no such form
+     * @throws Failure USAGE if the format is unknown
      */
     public static KeyFormat of(String word) throws Failure {
         for (KeyFormat form : values()) {
@@ -31,7 +31,7 @@ public enum KeyFormat {
                 return form;
             }
         }
-        throw Failure.of(Failure.Kind.USAGE, "there is no key form '" + word + "'")
+        throw Failure.of(Failure.Kind.USAGE, "unknown key format '" + word + "'")
                 .help("use one of: pkcs8, pkcs1, sec1");
     }
 }

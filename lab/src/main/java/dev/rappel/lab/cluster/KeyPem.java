@@ -13,16 +13,16 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
-/** Private keys: made for a {@link KeyFormat} and written in it. */
+/** Generates private keys and encodes them as PEM in a {@link KeyFormat}. */
 final class KeyPem {
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     private KeyPem() {}
 
-    static KeyPair newKeyFor(KeyFormat form) {
+    static KeyPair newKeyFor(KeyFormat format) {
         try {
             KeyPairGenerator generator;
-            switch (form) {
+            switch (format) {
                 case PKCS1 -> {
                     generator = KeyPairGenerator.getInstance("RSA");
                     generator.initialize(2048);
@@ -31,27 +31,27 @@ final class KeyPem {
                     generator = KeyPairGenerator.getInstance("EC");
                     generator.initialize(new ECGenParameterSpec("secp256r1"));
                 }
-                default -> throw new AssertionError(form);
+                default -> throw new AssertionError(format);
             }
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has RSA and P-256", e);
+            throw new IllegalStateException("the JDK does not support RSA or P-256", e);
         }
     }
 
-    /** The signature algorithm for a key of that form. */
-    static String signature(KeyFormat form) {
-        return switch (form) {
+    /** Returns the signature algorithm for keys of this format. */
+    static String signature(KeyFormat format) {
+        return switch (format) {
             case PKCS1 -> "SHA256withRSA";
             case PKCS8, SEC1 -> "SHA256withECDSA";
         };
     }
 
-    static String of(KeyFormat form, KeyPair pair) {
+    static String of(KeyFormat format, KeyPair pair) {
         PrivateKey key = pair.getPrivate();
         PrivateKeyInfo info = PrivateKeyInfo.getInstance(key.getEncoded());
         try {
-            return switch (form) {
+            return switch (format) {
                 case PKCS8 -> pem("PRIVATE KEY", key.getEncoded());
                 case PKCS1 ->
                         pem(
@@ -60,7 +60,7 @@ final class KeyPem {
                 case SEC1 -> pem("EC PRIVATE KEY", sec1(info, pair).getEncoded());
             };
         } catch (IOException e) {
-            throw new IllegalStateException("a key just made has a form", e);
+            throw new IllegalStateException("cannot encode the generated key", e);
         }
     }
 
@@ -70,8 +70,8 @@ final class KeyPem {
     }
 
     /**
-     * Makes a key with the curve and the public key inside, as RFC 5915 allows and as Go (cfssl)
-     * and openssl write it; inside PKCS#8 the JDK leaves both out.
+     * Builds a SEC1 key that embeds the curve and the public key, as RFC 5915 allows and as cfssl
+     * and openssl do. The JDK omits both inside PKCS#8.
      */
     private static ECPrivateKey sec1(PrivateKeyInfo info, KeyPair pair) throws IOException {
         ECPrivateKey bare = ECPrivateKey.getInstance(info.parsePrivateKey());

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An etcd cluster that runs on lab hosts. What it holds is who the members are; how they are is
- * asked anew each time.
+ * An etcd cluster running on lab hosts. Holds only the membership; member status is queried on each
+ * call.
  */
 public final class LabCluster {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
 
     private final ClusterSpec spec;
     private final String token;
@@ -40,7 +40,7 @@ public final class LabCluster {
         this.pki = pki;
     }
 
-    /** Starts a cluster, giving the members a minute to come up. */
+    /** Starts a cluster with a startup timeout of one minute. */
     public static LabCluster start(
             ClusterSpec spec,
             List<LabHost> hosts,
@@ -48,21 +48,19 @@ public final class LabCluster {
             Path folder,
             ProgressListener progress)
             throws Failure, InterruptedException {
-        return start(spec, hosts, release, folder, progress, PATIENCE);
+        return start(spec, hosts, release, folder, progress, STARTUP_TIMEOUT);
     }
 
     /**
-     * Makes a new, empty cluster. Whatever etcd was on these hosts is gone afterwards, its data
-     * too. It comes back when every member answers with its version and one of them leads; the
-     * cluster's version may settle some seconds later, see {@link #settle}.
+     * Creates a new, empty cluster, removing any existing etcd and its data from the hosts. Returns
+     * when every member reports its version and there is a leader. The cluster version may lag by a
+     * few seconds; see {@link #settle}.
      *
-     * <p>When it fails or is interrupted, the hosts are left without etcd.
+     * <p>On failure or interruption, etcd is removed from the hosts.
      *
-     * @param hosts as many as {@link ClusterSpec#hosts}; the last becomes the learner, if there is
-     *     one
-     * @param folder where this machine keeps what it must remember, certificates among it: the
-     *     lab's
-     * @throws Failure with the last lines of the unit's journal when a member does not come up
+     * @param hosts exactly {@link ClusterSpec#hosts} hosts; the last becomes the learner, if any
+     * @param folder the lab directory, which stores the metadata and certificates
+     * @throws Failure with the last journal lines if a member does not start
      */
     public static LabCluster start(
             ClusterSpec spec,
@@ -70,15 +68,15 @@ public final class LabCluster {
             Release release,
             Path folder,
             ProgressListener progress,
-            Duration patience)
+            Duration timeout)
             throws Failure, InterruptedException {
-        return ClusterInstallation.run(spec, hosts, release, folder, progress, patience);
+        return ClusterInstallation.run(spec, hosts, release, folder, progress, timeout);
     }
 
     /**
-     * The cluster that {@link #start} left on these hosts, possibly in another process.
+     * Opens the cluster that {@link #start} created on these hosts, possibly in another process.
      *
-     * @return empty when there is none
+     * @return empty if there is none
      */
     public static Optional<LabCluster> open(Path folder, List<LabHost> hosts) throws Failure {
         return ClusterMetadataFile.load(folder, hosts);
@@ -88,55 +86,56 @@ public final class LabCluster {
         return spec;
     }
 
-    /** Voters first, in the order of the hosts. */
+    /** Returns the members in host order, voters first. */
     public List<LabMember> members() {
         return seats.stream().map(PlacedMember::member).toList();
     }
 
-    /** The certificates with which this machine is a client; empty without TLS. */
+    /** Returns the CA and this machine's client certificate; empty without TLS. */
     public Optional<CertificateAuthority> pki() {
         return pki;
     }
 
     /**
-     * Runs etcdctl as root on the host of the first member that is active, with all members as
-     * endpoints and the certificates it needs, unless the words say others.
+     * Runs etcdctl as root on the first active member's host. Endpoints default to all members and
+     * certificates to the member's own; the arguments may override both.
      *
-     * @throws Failure when no member is active; what etcdctl itself answers is in the result
+     * @throws Failure if no member is active; etcdctl's own errors are returned in the result
      */
-    public LocalCommand.Result etcdctl(String... words) throws Failure, InterruptedException {
+    public LocalCommand.Result etcdctl(String... args) throws Failure, InterruptedException {
         List<String> urls = members().stream().map(LabMember::clientUrl).toList();
         List<String> arguments = new ArrayList<>();
         arguments.add("env");
         ClientToolSettings.etcdctl(spec.tls(), urls)
                 .forEach((variable, value) -> {
-                    // Some versions refuse an option that comes both ways.
-                    if (!ClientToolSettings.isGiven(variable, words)) {
+                    // Some etcdctl versions reject an option that is set by both flag and variable.
+                    if (!ClientToolSettings.isGiven(variable, args)) {
                         arguments.add(variable + "=" + value);
                     }
                 });
         arguments.add(MemberFileLayout.of(spec.style()).programs() + "/etcdctl");
-        arguments.addAll(List.of(words));
+        arguments.addAll(List.of(args));
         return firstActive().host().exec("exec \"$@\"", arguments.toArray(String[]::new));
     }
 
-    /** The present state of all members; one that does not answer is part of it. */
+    /** Queries all members. Unresponsive members are included in the result. */
     public ClusterStatus status() throws Failure, InterruptedException {
-        return new ClusterStatus(Parallel.untilFailure(seats, seat -> MemberProbe.ask(seat, spec)));
+        return new ClusterStatus(
+                Parallel.untilFailure(seats, placed -> MemberProbe.ask(placed, spec)));
     }
 
     /**
-     * Waits until the cluster's version and the storage's are those of the members; the first
-     * leader says 3.0 until it has heard from all, and looks again every 4 s ({@code
+     * Waits until the cluster and storage versions match the members' version. The first leader
+     * reports 3.0 until it has heard from all members, and rechecks every 4 s ({@code
      * monitorVersions} in etcd's server.go).
      */
-    public ClusterStatus settle(Duration patience) throws Failure, InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+    public ClusterStatus settle(Duration timeout) throws Failure, InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
         ClusterStatus status = status();
         while (!status.settled()) {
             if (System.nanoTime() > end) {
-                throw Failure.of(Failure.Kind.FAILED, "the cluster does not settle")
-                        .why("after " + patience.toSeconds() + " s: " + status.members());
+                throw Failure.of(Failure.Kind.FAILED, "the cluster version did not settle")
+                        .why("after " + timeout.toSeconds() + " s: " + status.members());
             }
             Thread.sleep(Duration.ofMillis(100));
             status = status();
@@ -145,69 +144,70 @@ public final class LabCluster {
     }
 
     /**
-     * Brings in one learner more.
+     * Adds a learner.
      *
-     * @return the cluster with it
+     * @return the cluster including the learner
      */
     public LabCluster addLearner(LabHost host, Release release, ProgressListener progress)
             throws Failure, InterruptedException {
-        return ClusterInstallation.addLearner(this, host, release, progress, PATIENCE);
+        return ClusterInstallation.addLearner(this, host, release, progress, STARTUP_TIMEOUT);
     }
 
-    /** Has a kubelet run a member that a unit has run so far, as in the middle of a migration. */
+    /** Moves a member from systemd to a kubelet, to simulate a migration in progress. */
     public void moveToKubelet(String name, Release release, ProgressListener progress)
             throws Failure, InterruptedException {
-        PlacedMember seat = seat(name);
-        try (ProgressListener.Step step = progress.start("etcd: a kubelet runs " + name)) {
-            seat.expect(
+        PlacedMember placed = seat(name);
+        try (ProgressListener.Step step = progress.start("etcd: moving to a kubelet on " + name)) {
+            placed.expect(
                     "stopping etcd",
                     "systemctl disable --now etcd && rm /etc/systemd/system/etcd.service"
                             + " && systemctl daemon-reload");
             MemberInstallation installation =
                     new MemberInstallation(
-                            spec.style(ConfigStyle.KUBEADM), pki, release, token, PATIENCE);
-            installation.install(seat.host(), step);
-            installation.begin(seat, members(), MemberOptions.Birth.JOINS);
-            installation.readiness().await(List.of(seat), step);
+                            spec.style(ConfigStyle.KUBEADM), pki, release, token, STARTUP_TIMEOUT);
+            installation.install(placed.host(), step);
+            installation.begin(placed, members(), MemberOptions.Birth.JOINS);
+            installation.readiness().await(List.of(placed), step);
             step.done();
         }
     }
 
-    /** Stops every member; the data stays. */
+    /** Stops every member, keeping its data. */
     public void stop() throws Failure, InterruptedException {
-        Parallel.untilFailure(seats, seat -> seat.expect("stopping etcd", "systemctl stop etcd"));
+        Parallel.untilFailure(
+                seats, placed -> placed.expect("stopping etcd", "systemctl stop etcd"));
     }
 
-    /** Starts every member again and waits until all answer. */
+    /** Starts every member and waits until all respond. */
     public void startAgain(ProgressListener progress) throws Failure, InterruptedException {
         Parallel.untilFailure(
                 seats,
-                seat ->
-                        seat.expect(
+                placed ->
+                        placed.expect(
                                 "starting etcd",
                                 "systemctl reset-failed etcd; systemctl start --no-block etcd"));
         try (ProgressListener.Step step =
-                progress.start("etcd: " + seats.size() + " members start")) {
-            new ReadinessCheck(Optional.empty(), spec.tls(), PATIENCE).await(seats, step);
+                progress.start("etcd: " + seats.size() + " members starting")) {
+            new ReadinessCheck(Optional.empty(), spec.tls(), STARTUP_TIMEOUT).await(seats, step);
             step.done();
         }
     }
 
-    /** Takes everything of the cluster off the hosts and forgets it. */
+    /** Removes the cluster from its hosts and deletes its metadata. */
     public void wipe() throws Failure, InterruptedException {
         wipe(seats.stream().map(PlacedMember::host).toList());
         ClusterMetadataFile.forget(folder);
     }
 
-    /** Takes every trace of etcd off these hosts, whoever put it there. */
+    /** Removes etcd from the hosts, regardless of who installed it. */
     public static void wipe(List<LabHost> hosts) throws Failure, InterruptedException {
         Parallel.untilFailure(
                 hosts, host -> host.exec(LabMemberScripts.CLEAR + LabMemberScripts.FORGET));
     }
 
-    /** Per member what an inventory should say of it. */
+    /** Returns the inventory variables of each member. */
     public List<MemberVariables> vars() {
-        return seats.stream().map(seat -> MemberVariables.of(seat.member(), spec)).toList();
+        return seats.stream().map(placed -> MemberVariables.of(placed.member(), spec)).toList();
     }
 
     String token() {
@@ -224,12 +224,12 @@ public final class LabCluster {
 
     PlacedMember seat(String name) throws Failure {
         return seats.stream()
-                .filter(seat -> seat.member().name().equals(name))
+                .filter(placed -> placed.member().name().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
                         Failure.of(Failure.Kind.USAGE, "the cluster has no member '" + name + "'")
                                 .help(
-                                        "its members: "
+                                        "members: "
                                                 + String.join(
                                                         ", ",
                                                         members().stream()
@@ -238,14 +238,15 @@ public final class LabCluster {
     }
 
     private PlacedMember firstActive() throws Failure, InterruptedException {
-        Map<String, String> seen = new LinkedHashMap<>();
-        for (PlacedMember seat : seats) {
-            String unit = MemberProbe.unit(seat);
+        Map<String, String> unitStates = new LinkedHashMap<>();
+        for (PlacedMember placed : seats) {
+            String unit = MemberProbe.unit(placed);
             if (unit.equals("active")) {
-                return seat;
+                return placed;
             }
-            seen.put(seat.member().name(), unit);
+            unitStates.put(placed.member().name(), unit);
         }
-        throw Failure.of(Failure.Kind.FAILED, "no member of the cluster is active").why("" + seen);
+        throw Failure.of(Failure.Kind.FAILED, "no member of the cluster is active")
+                .why("" + unitStates);
     }
 }

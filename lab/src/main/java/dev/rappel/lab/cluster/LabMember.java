@@ -1,18 +1,17 @@
 package dev.rappel.lab.cluster;
 
 /**
- * One member of a cluster.
+ * A cluster member.
  *
- * @param name etcd's name of it, which is also the host's
+ * @param name the member name, which is also the host name
  * @param address the host's IP address
  * @param learner whether it was added as a learner
  */
 public record LabMember(
         String name, String address, String clientUrl, String peerUrl, boolean learner) {
-    /** The port for clients; every member also listens there on 127.0.0.1. */
+    /** The client port, on which every member also listens at 127.0.0.1. */
     public static final int CLIENT_PORT = 2379;
 
-    /** The port for other members. */
     public static final int PEER_PORT = 2380;
 
     static LabMember of(String name, String address, TlsMode tls, boolean learner) {

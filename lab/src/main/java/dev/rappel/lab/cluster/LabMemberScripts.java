@@ -1,16 +1,17 @@
 package dev.rappel.lab.cluster;
 
 /**
- * Scripts for the hosts of a cluster. Calls of systemctl that make systemd read all units again are
- * few: they are what takes time here.
+ * Shell scripts that run on cluster hosts. They avoid systemctl calls that reload all units, which
+ * dominate the run time.
  */
 final class LabMemberScripts {
     private LabMemberScripts() {}
 
     /**
-     * Ends whatever etcd runs here, and takes away all that any style puts on a host. Its data goes
-     * too, so nothing waits for a clean end. Fails when a port of etcd is still taken by something
-     * else. systemd still knows the unit afterwards: {@link #START} or {@link #FORGET} comes next.
+     * Kills any running etcd and removes its data and the files of every configuration style. There
+     * is no graceful shutdown, since the data is discarded. Fails if another process still holds an
+     * etcd port. The unit stays loaded in systemd, so {@link #START} or {@link #FORGET} must
+     * follow.
      */
     static final String CLEAR =
             """
@@ -50,20 +51,20 @@ final class LabMemberScripts {
             fi
             """;
 
-    /** Removes the rest where no etcd is to follow. */
+    /** Completes the cleanup when etcd will not be reinstalled. */
     static final String FORGET =
             """
             userdel etcd 2>/dev/null
             systemctl daemon-reload
             """;
 
-    /** Unpacks programs from standard input. Argument 1: the folder. */
+    /** Extracts binaries from standard input into the directory {@code $1}. */
     static final String UNPACK = "mkdir -p \"$1\" && exec tar -x -f - --no-same-owner -C \"$1\"";
 
     /**
-     * Unpacks the files of a member from standard input (keys are among them, and so are on no
-     * command line), enables the unit and starts it. Does not wait: a member is ready only when
-     * others are there. Arguments: who runs etcd, and its directories.
+     * Extracts a member's files from standard input, which keeps private keys off the command line,
+     * then enables and starts the unit. Does not wait, because a member only becomes ready once its
+     * peers are up. Arguments: the etcd user, then its directories.
      */
     static final String START =
             """
@@ -79,9 +80,9 @@ final class LabMemberScripts {
             """;
 
     /**
-     * Waits until the unit is active and etcd answers. Prints its answer to /version. Ends early,
-     * with status 3, when the unit has given up or been restarted twice. Arguments: the client URL,
-     * what the answer must contain, seconds, then what curl needs.
+     * Waits until the unit is active and etcd responds, then prints the /version response. Exits
+     * early with status 3 if the unit has failed or restarted twice. Arguments: the client URL, the
+     * expected response substring, the timeout in seconds, then curl options.
      */
     static final String AWAIT =
             """

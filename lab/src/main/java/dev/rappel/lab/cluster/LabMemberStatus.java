@@ -4,20 +4,20 @@ import dev.rappel.lab.release.EtcdVersion;
 import java.util.Optional;
 
 /**
- * One member as it was a moment ago.
+ * A snapshot of one member's status.
  *
- * @param unit what {@code systemctl is-active} says; {@code unreachable} when the host did not
- *     answer
- * @param answer empty when etcd did not answer in time
+ * @param unit the output of {@code systemctl is-active}, or {@code unreachable} if the host did not
+ *     respond
+ * @param answer empty if etcd did not respond in time
  */
 public record LabMemberStatus(LabMember member, String unit, Optional<Answer> answer) {
     /**
-     * The status that etcd gives of itself.
+     * The status reported by etcd.
      *
-     * @param id in hexadecimal, as etcdctl's tables show it
-     * @param clusterVersion major and minor, and zero: {@code 3.7.0}; {@code not_decided} at first
-     * @param storageVersion empty before 3.6, and until 3.6 has settled it
-     * @param dbSize bytes
+     * @param id the member ID in hexadecimal, as in etcdctl's tables
+     * @param clusterVersion such as {@code 3.7.0}; initially {@code not_decided}
+     * @param storageVersion empty before 3.6, and until etcd has determined it
+     * @param dbSize in bytes
      */
     public record Answer(
             EtcdVersion version,

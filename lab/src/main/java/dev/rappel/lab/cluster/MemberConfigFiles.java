@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The unit of a member and the files that configure it, in each style. No option is ever given
- * twice: etcd refuses to start when a flag and a variable set the same option.
+ * Generates a member's unit and configuration files for each style. No option is set twice, because
+ * etcd refuses to start if a flag and a variable set the same option.
  */
 final class MemberConfigFiles {
-    /** The options that the wrapper of RHEL and Fedora gives as flags. */
+    /** The options that the RHEL and Fedora wrapper passes as flags. */
     private static final Set<String> WRAPPER_FLAGS =
             Set.of("name", "data-dir", "listen-client-urls");
 
@@ -65,11 +65,11 @@ final class MemberConfigFiles {
                                         restart())));
     }
 
-    /** The unit is that of etcd-server 3.4.23-4, word by word but for {@code Restart=}. */
+    /** The unit is a verbatim copy from etcd-server 3.4.23-4, except for {@code Restart=}. */
     private List<InstalledFile> debian() {
         Map<String, String> variables = new LinkedHashMap<>();
         Map<String, String> arguments = new LinkedHashMap<>(options);
-        // The unit sets both as variables, so as arguments they would be given twice.
+        // The unit sets both as variables, so passing them as flags would set them twice.
         variables.put("ETCD_NAME", arguments.remove("name"));
         variables.put("ETCD_DATA_DIR", arguments.remove("data-dir"));
         variables.put("DAEMON_ARGS", arguments(arguments, " "));
@@ -108,7 +108,7 @@ final class MemberConfigFiles {
 
     private List<InstalledFile> env() {
         Map<String, String> variables = variables(options);
-        // kubespray writes these whatever the version; 3.6 and 3.7 warn of the ones they dropped.
+        // kubespray writes these for every version; 3.6 and 3.7 warn about the ones they removed.
         variables.putIfAbsent("ETCD_METRICS", "basic");
         variables.putIfAbsent("ETCD_PROXY", "off");
         variables.putIfAbsent("ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK", "true");

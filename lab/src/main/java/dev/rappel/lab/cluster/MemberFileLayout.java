@@ -3,18 +3,18 @@ package dev.rappel.lab.cluster;
 import java.util.Optional;
 
 /**
- * The places of a style's files on a host; the paths are those of its original.
+ * The file paths of a configuration style, matching the setup that it imitates.
  *
- * @param programs the folder of etcd, etcdctl and etcdutl
- * @param user who runs etcd and owns its data and keys
- * @param unitFile the unit
+ * @param programs the directory containing etcd, etcdctl and etcdutl
+ * @param user the user that runs etcd and owns its data and keys
+ * @param unitFile the path of the unit file
  */
 record MemberFileLayout(String programs, String user, String unitFile, String dataDir) {
     static final String UNIT = "etcd.service";
     static final String PKI = "/etc/etcd/pki";
 
     /**
-     * The folder above the WAL directory. It belongs to the user: etcd makes and renames
+     * The parent of the WAL directory. The etcd user owns it, because etcd creates and renames
      * directories there.
      */
     static final String WAL_HOME = "/var/lib/etcd-wal";
@@ -33,7 +33,8 @@ record MemberFileLayout(String programs, String user, String unitFile, String da
                     new MemberFileLayout(
                             "/usr/bin", "etcd", PACKAGE_UNIT, "/var/lib/etcd/default.etcd");
             case KUBEADM ->
-                    // Those in the image are the member's; these are the lab's own, to ask it.
+                    // The member runs the binaries in the image; the lab uses these copies to query
+                    // it.
                     new MemberFileLayout(
                             "/opt/rappel-lab",
                             "root",

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Brings members onto hosts: takes away what was there, installs, starts, waits. */
+/** Installs members on hosts: removes any previous installation, installs, starts and waits. */
 record MemberInstallation(
         ClusterSpec spec,
         Optional<CertificateAuthority> pki,
@@ -23,8 +23,8 @@ record MemberInstallation(
         String token,
         Duration patience) {
     /**
-     * No member starts before every old one is gone: it would meet the old one at its address and
-     * be told that it "has already been bootstrapped".
+     * Removes etcd from all hosts. This must finish before any member starts, or it could reach an
+     * old member and fail with "has already been bootstrapped".
      */
     static void clear(List<LabHost> hosts) throws Failure, InterruptedException {
         Parallel.untilFailure(
@@ -35,7 +35,7 @@ record MemberInstallation(
                         throw Failure.of(
                                         Failure.Kind.FAILED,
                                         host.name() + " cannot become a member")
-                                .why("another program has port 2379 or 2380 and does not go")
+                                .why("another process is still listening on port 2379 or 2380")
                                 .help("reset the host: rappel lab down, then up")
                                 .evidence(result.lastLines(5));
                     }
@@ -43,30 +43,32 @@ record MemberInstallation(
                 });
     }
 
-    /** Brings all to a host that its members have alike. */
+    /** Installs the files that are identical for all members. */
     void install(LabHost host, ProgressListener.Step step) throws Failure, InterruptedException {
-        putPrograms(host);
+        copyBinaries(host);
         if (spec.style() == ConfigStyle.KUBEADM) {
             new KubeadmEtcdHost(host).install(release, step);
         }
     }
 
-    /** Puts the programs in place, all at once: each way into a host costs more than the copy. */
-    private void putPrograms(LabHost host) throws Failure, InterruptedException {
-        List<String> words = new ArrayList<>();
-        words.addAll(List.of("sh", "-c", PACK_INTO, "sh", host.container()));
-        words.addAll(
-                List.of(LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).programs()));
-        words.addAll(List.of(release.folder().toString(), "etcd", "etcdctl"));
-        release.etcdutl().ifPresent(_ -> words.add("etcdutl"));
-        LocalCommand.Result result = LocalCommand.of(words).within(Duration.ofMinutes(2)).run();
+    /**
+     * Copies all binaries in one call, because each {@code docker exec} costs more than the copy
+     * itself.
+     */
+    private void copyBinaries(LabHost host) throws Failure, InterruptedException {
+        List<String> args = new ArrayList<>();
+        args.addAll(List.of("sh", "-c", PACK_INTO, "sh", host.container()));
+        args.addAll(List.of(LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).programs()));
+        args.addAll(List.of(release.folder().toString(), "etcd", "etcdctl"));
+        release.etcdutl().ifPresent(_ -> args.add("etcdutl"));
+        LocalCommand.Result result = LocalCommand.of(args).within(Duration.ofMinutes(2)).run();
         if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot put etcd on host " + host.name())
+            throw Failure.of(Failure.Kind.FAILED, "cannot copy etcd to host " + host.name())
                     .why(String.join(" ", result.lastLines(1)));
         }
     }
 
-    /** The folder in which kubeadm finds an authority instead of making one. */
+    /** The directory where kubeadm looks for an existing CA before generating one. */
     private static final String KUBEADM_PKI = "/etc/kubernetes/pki/etcd/";
 
     private static final String PACK_INTO =
@@ -78,17 +80,17 @@ record MemberInstallation(
             """;
 
     /**
-     * Writes what the member needs and starts its unit, without waiting for it.
+     * Writes the member's files and starts its unit without waiting.
      *
-     * @param all every member that the cluster has then
+     * @param all all cluster members, including this one
      */
-    void begin(PlacedMember seat, List<LabMember> all, MemberOptions.Birth birth)
+    void begin(PlacedMember placed, List<LabMember> all, MemberOptions.Birth state)
             throws Failure, InterruptedException {
-        MemberOptions options = MemberOptions.of(spec, seat.member(), all, token, birth);
-        List<InstalledFile> files = new ArrayList<>(certificates(seat));
+        MemberOptions options = MemberOptions.of(spec, placed.member(), all, token, state);
+        List<InstalledFile> files = new ArrayList<>(certificates(placed));
         files.addAll(MemberConfigFiles.of(spec, options));
         if (spec.style() == ConfigStyle.KUBEADM) {
-            new KubeadmEtcdHost(seat.host())
+            new KubeadmEtcdHost(placed.host())
                     .start(release, InstalledFileArchive.of(files), kubeadm(options));
             return;
         }
@@ -98,29 +100,29 @@ record MemberInstallation(
         if (spec.separateWal()) {
             arguments.add(MemberFileLayout.WAL_HOME);
         }
-        seat.expect(
+        placed.expect(
                 "installing etcd",
                 LabMemberScripts.START,
                 InstalledFileArchive.of(files),
                 arguments);
     }
 
-    /** The options that kubeadm cannot know, and those that were asked for. */
+    /** Returns the options that kubeadm cannot derive, plus those from the spec. */
     private Map<String, String> kubeadm(MemberOptions options) {
-        Map<String, String> own = new LinkedHashMap<>(options.byFlag());
-        own.keySet()
+        Map<String, String> extra = new LinkedHashMap<>(options.byFlag());
+        extra.keySet()
                 .removeIf(name ->
                         !name.startsWith("initial-cluster") && !spec.flags().containsKey(name));
-        return own;
+        return extra;
     }
 
-    private List<InstalledFile> certificates(PlacedMember seat) throws Failure {
+    private List<InstalledFile> certificates(PlacedMember placed) throws Failure {
         if (pki.isEmpty()) {
             return List.of();
         }
         String user = MemberFileLayout.of(spec.style()).user();
-        String name = seat.member().name();
-        List<String> names = List.of(seat.member().address(), "127.0.0.1", "localhost", name);
+        String name = placed.member().name();
+        List<String> names = List.of(placed.member().address(), "127.0.0.1", "localhost", name);
         List<InstalledFile> files = new ArrayList<>();
         files.add(InstalledFile.ofRoot(MemberFileLayout.PKI + "/ca.pem", pki.get().caText()));
         if (spec.style() == ConfigStyle.KUBEADM) {
@@ -128,7 +130,7 @@ record MemberInstallation(
             files.add(
                     new InstalledFile(KUBEADM_PKI + "ca.key", "0600", "root", pki.get().keyText()));
         }
-        // Two certificates and one key, as kubespray has it; an RSA key takes long to find.
+        // Two certificates share one key, as in kubespray, because generating RSA keys is slow.
         KeyPair key = pki.get().newKey();
         for (String end : List.of("server", "peer")) {
             CertificateAuthority.Identity identity = pki.get().issue(name, names, key);

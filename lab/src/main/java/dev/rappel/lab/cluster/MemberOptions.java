@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The options of a member, by the names of etcd's flags, in the order in which a person would write
- * them. Every name set here exists in all of 3.4 to 3.7.
+ * A member's options, keyed by etcd flag name, in conventional order. Every option set here exists
+ * in 3.4 through 3.7.
  */
 record MemberOptions(Map<String, String> byFlag) {
-    /** Whether the member makes its cluster or comes to one that runs. */
+    /** Whether the member bootstraps a new cluster or joins an existing one. */
     enum Birth {
         NEW("new"),
         JOINS("existing");
@@ -24,12 +24,12 @@ record MemberOptions(Map<String, String> byFlag) {
     }
 
     /**
-     * @param all every member that the cluster has when this one starts, itself included
-     * @param token must not have been used before on these addresses: an old member that still runs
-     *     would be taken for one of the new cluster
+     * @param all all cluster members when this one starts, including itself
+     * @param token must be new for these addresses, or an old member that is still running could be
+     *     mistaken for a member of the new cluster
      */
     static MemberOptions of(
-            ClusterSpec spec, LabMember self, List<LabMember> all, String token, Birth birth) {
+            ClusterSpec spec, LabMember self, List<LabMember> all, String token, Birth state) {
         Map<String, String> flags = new LinkedHashMap<>();
         flags.put("name", self.name());
         flags.put("data-dir", MemberFileLayout.of(spec.style()).dataDir());
@@ -43,7 +43,7 @@ record MemberOptions(Map<String, String> byFlag) {
                 all.stream()
                         .map(member -> member.name() + "=" + member.peerUrl())
                         .collect(Collectors.joining(",")));
-        flags.put("initial-cluster-state", birth.word);
+        flags.put("initial-cluster-state", state.word);
         flags.put("initial-cluster-token", token);
         switch (spec.tls()) {
             case TlsMode.Off() -> {}
@@ -59,7 +59,7 @@ record MemberOptions(Map<String, String> byFlag) {
             }
         }
         if (spec.version().major() == 3 && spec.version().minor() == 4) {
-            // 3.4's own default writes plain text, and some of its code takes zap for granted.
+            // The default logger of 3.4 writes plain text, and some 3.4 code assumes zap.
             flags.put("logger", "zap");
         }
         flags.putAll(spec.flags());
@@ -70,7 +70,9 @@ record MemberOptions(Map<String, String> byFlag) {
         return tls.scheme() + "://127.0.0.1:" + LabMember.CLIENT_PORT;
     }
 
-    /** {@code data-dir} as {@code ETCD_DATA_DIR}. */
+    /**
+     * Converts a flag name to its environment variable: {@code data-dir} to {@code ETCD_DATA_DIR}.
+     */
     static String variable(String flag) {
         return "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks one member, on its own host, how it is. */
+/** Queries a member's status from its own host. */
 final class MemberProbe {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Either a unit of its own starts the member, or a kubelet; what is not there is inactive. */
+    /** The member is run by either etcd.service or a kubelet. A missing unit reports inactive. */
     private static final String ACTIVE = "systemctl is-active etcd kubelet | sort | head -n 1\n";
 
-    /** Three lines: the unit's state, /version, etcdctl's endpoint status. */
+    /** Prints three lines: the unit state, the /version response and etcdctl's endpoint status. */
     private static final String SCRIPT =
             ACTIVE
                     + """
@@ -32,22 +32,22 @@ final class MemberProbe {
     private MemberProbe() {}
 
     /** The state from {@code systemctl is-active}, or {@code unreachable}. */
-    static String unit(PlacedMember seat) throws InterruptedException {
+    static String unit(PlacedMember placed) throws InterruptedException {
         try {
-            String word = seat.host().exec(ACTIVE).out().strip();
-            return word.isEmpty() ? "unreachable" : word;
+            String state = placed.host().exec(ACTIVE).out().strip();
+            return state.isEmpty() ? "unreachable" : state;
         } catch (Failure e) {
             return "unreachable";
         }
     }
 
-    static LabMemberStatus ask(PlacedMember seat, ClusterSpec spec) throws InterruptedException {
+    static LabMemberStatus ask(PlacedMember placed, ClusterSpec spec) throws InterruptedException {
         List<String> arguments = new ArrayList<>();
-        arguments.add(seat.member().clientUrl());
+        arguments.add(placed.member().clientUrl());
         arguments.add(MemberFileLayout.of(spec.style()).programs());
         arguments.addAll(ClientToolSettings.curl(spec.tls()));
         StringBuilder script = new StringBuilder(SCRIPT);
-        ClientToolSettings.etcdctl(spec.tls(), List.of(seat.member().clientUrl()))
+        ClientToolSettings.etcdctl(spec.tls(), List.of(placed.member().clientUrl()))
                 .forEach((k, v) -> script.append("export %s='%s'\n".formatted(k, v)));
         script.append(
                 "\"$programs/etcdctl\" endpoint status --write-out=json"
@@ -55,7 +55,7 @@ final class MemberProbe {
         List<String> lines;
         try {
             LocalCommand.Result result =
-                    seat.host().exec(script.toString(), arguments.toArray(String[]::new));
+                    placed.host().exec(script.toString(), arguments.toArray(String[]::new));
             lines = result.out().lines().toList();
         } catch (Failure e) {
             lines = List.of();
@@ -63,7 +63,7 @@ final class MemberProbe {
         String unit =
                 lines.isEmpty() || lines.getFirst().isBlank() ? "unreachable" : lines.getFirst();
         return new LabMemberStatus(
-                seat.member(),
+                placed.member(),
                 unit,
                 lines.size() < 3 ? Optional.empty() : answer(lines.get(1), lines.get(2)));
     }
@@ -71,8 +71,8 @@ final class MemberProbe {
     static Optional<LabMemberStatus.Answer> answer(String version, String status) {
         try {
             JsonNode versions = JSON.readTree(version);
-            JsonNode own = JSON.readTree(status).path(0).path("Status");
-            JsonNode header = own.path("header");
+            JsonNode endpointStatus = JSON.readTree(status).path(0).path("Status");
+            JsonNode header = endpointStatus.path("header");
             if (header.isMissingNode()) {
                 return Optional.empty();
             }
@@ -84,12 +84,12 @@ final class MemberProbe {
                             Optional.of(versions.path("storage").asText())
                                     .filter(text -> !text.isEmpty() && !text.equals("unknown")),
                             new BigInteger(id).toString(16),
-                            own.path("leader").asText().equals(id),
-                            own.path("isLearner").asBoolean(),
-                            own.path("raftTerm").asLong(),
-                            own.path("raftIndex").asLong(),
+                            endpointStatus.path("leader").asText().equals(id),
+                            endpointStatus.path("isLearner").asBoolean(),
+                            endpointStatus.path("raftTerm").asLong(),
+                            endpointStatus.path("raftIndex").asLong(),
                             header.path("revision").asLong(),
-                            own.path("dbSize").asLong()));
+                            endpointStatus.path("dbSize").asLong()));
         } catch (JsonProcessingException | NumberFormatException | Failure e) {
             return Optional.empty();
         }

@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The inventory variables of a member's host, besides those for reaching it.
+ * The inventory variables of a member's host, excluding connection settings.
  *
- * @param host the host&#39;s name, which is the member&#39;s too
- * @param vars {@code etcd_*} variables, in a readable order
+ * @param host the host name, which is also the member name
+ * @param vars the {@code etcd_*} variables, in display order
  */
 public record MemberVariables(String host, Map<String, String> vars) {
     static MemberVariables of(LabMember member, ClusterSpec spec) {

@@ -6,17 +6,17 @@ import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
 import java.util.List;
 
-/** A member and the host it lives on. */
+/** A member and its host. */
 record PlacedMember(LabMember member, LabHost host) {
-    /** Runs a script that may itself take that long. */
-    LocalCommand.Result run(String script, Duration patience, List<String> arguments)
+    /** Runs a script that may itself wait for up to the given timeout. */
+    LocalCommand.Result run(String script, Duration timeout, List<String> arguments)
             throws Failure, InterruptedException {
         return host.script(script, arguments.toArray(String[]::new))
-                .within(patience.plusSeconds(30))
+                .within(timeout.plusSeconds(30))
                 .run();
     }
 
-    /** Runs a script that reads these bytes. */
+    /** Runs a script with the given standard input and requires it to succeed. */
     LocalCommand.Result expect(String what, String script, byte[] input, List<String> arguments)
             throws Failure, InterruptedException {
         return check(
@@ -38,13 +38,13 @@ record PlacedMember(LabMember member, LabHost host) {
         return result;
     }
 
-    /** The unit's journal lines about why etcd is not up. */
+    /** Returns the journal lines that explain why etcd is down. */
     List<String> journal() throws InterruptedException {
         try {
             return UnitErrorLines.telling(
                     host.exec(LabMemberScripts.JOURNAL).out().lines().toList(), 12);
         } catch (Failure e) {
-            return List.of("the journal cannot be read: " + e.getMessage());
+            return List.of("cannot read the journal: " + e.getMessage());
         }
     }
 }

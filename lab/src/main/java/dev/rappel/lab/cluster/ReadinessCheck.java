@@ -12,50 +12,50 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Waits until a member is up: its unit is active and etcd answers at its client URL with its
- * version (with any, where none is asked for). etcd opens that URL only after it has published
- * itself through raft, so then it also has a leader.
+ * Waits until a member's unit is active and etcd responds at its client URL with the expected
+ * version, if one is given. etcd serves that URL only after publishing itself through raft, so a
+ * response also implies a leader.
  *
- * @param patience for each member, from the moment that it is waited for
+ * @param patience the timeout for each member
  */
 record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration patience) {
-    /** Waits for all of them side by side. */
-    void await(List<PlacedMember> seats, ProgressListener.Step step)
+    /** Waits for all members in parallel. */
+    void await(List<PlacedMember> members, ProgressListener.Step step)
             throws Failure, InterruptedException {
         AtomicInteger ready = new AtomicInteger();
         Parallel.untilFailure(
-                seats,
-                seat -> {
-                    await(seat);
-                    step.now(ready.incrementAndGet() + " of " + seats.size() + " answer");
-                    return seat;
+                members,
+                placed -> {
+                    await(placed);
+                    step.now(ready.incrementAndGet() + " of " + members.size() + " ready");
+                    return placed;
                 });
     }
 
     /**
-     * @throws Failure with the journal's last lines when the unit fails or the time is over
+     * @throws Failure with the last journal lines if the unit fails or the wait times out
      */
-    void await(PlacedMember seat) throws Failure, InterruptedException {
+    void await(PlacedMember placed) throws Failure, InterruptedException {
         List<String> arguments = new ArrayList<>();
-        arguments.add(seat.member().clientUrl());
+        arguments.add(placed.member().clientUrl());
         arguments.add("\"etcdserver\":" + version.map(v -> "\"" + v + "\"").orElse(""));
         arguments.add(Long.toString(patience.toSeconds()));
         arguments.addAll(ClientToolSettings.curl(tls));
-        LocalCommand.Result result = seat.run(LabMemberScripts.AWAIT, patience, arguments);
+        LocalCommand.Result result = placed.run(LabMemberScripts.AWAIT, patience, arguments);
         if (!result.ok()) {
             throw Failure.of(
                             Failure.Kind.FAILED,
-                            "etcd on " + seat.host().name() + " did not come up")
+                            "etcd on " + placed.host().name() + " did not come up")
                     .why(
                             result.status() == 3
-                                    ? "its unit fails, again and again"
-                                    : "no answer%s within %d s; %s"
+                                    ? "its unit keeps failing"
+                                    : "no response%s within %d s; %s"
                                             .formatted(
                                                     version.map(v -> " with version " + v)
                                                             .orElse(""),
                                                     patience.toSeconds(),
                                                     String.join(" ", result.lastLines(1))))
-                    .evidence(seat.journal());
+                    .evidence(placed.journal());
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.rappel.lab.cluster;
 /** The unit's {@code Restart=}. */
 public enum RestartPolicy {
     /**
-     * The setting of that style's unit: {@code on-failure}, Debian {@code on-abnormal}, kubespray
-     * and etcd's own unit {@code always}.
+     * The style's default: {@code on-abnormal} for Debian, {@code always} for kubespray and etcd's
+     * own unit, otherwise {@code on-failure}.
      */
     OF_STYLE,
     ALWAYS,

@@ -1,14 +1,14 @@
 package dev.rappel.lab.cluster;
 
-/** Whether members and clients prove who they are. */
+/** The TLS configuration of a cluster. */
 public sealed interface TlsMode {
     /** Plain HTTP, for clients and for peers. */
     record Off() implements TlsMode {}
 
     /**
-     * Certificates on both sides of every connection, client and peer.
+     * Mutual TLS on all client and peer connections.
      *
-     * @param keyForm the form of every private key, that of the machine's client too
+     * @param keyForm the format of every private key, including the local client's
      */
     record Mutual(KeyFormat keyForm) implements TlsMode {}
 

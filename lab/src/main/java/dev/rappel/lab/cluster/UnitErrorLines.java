@@ -5,32 +5,32 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The lines of a unit&#39;s journal that tell why it does not come up. etcd says so once, and then
- * prints a page of usage or goes through twenty lines of everyday life.
+ * Extracts the journal lines that explain why a unit fails to start. etcd logs the cause once,
+ * followed by a page of usage text or twenty routine log lines.
  */
 final class UnitErrorLines {
-    private static final Pattern EVERYDAY = Pattern.compile("\"level\":\"(info|debug)\"");
+    private static final Pattern ROUTINE = Pattern.compile("\"level\":\"(info|debug)\"");
 
-    /** systemd's own words before a start and after an end. */
+    /** Messages that systemd itself logs when the unit starts or stops. */
     private static final Pattern START = Pattern.compile("Starting etcd\\.service.*");
 
-    private static final Pattern OF_SYSTEMD =
+    private static final Pattern SYSTEMD_MESSAGE =
             Pattern.compile(
                     "(etcd\\.service: |Started |Starting |Stopp|Failed to (start|attach) ).*");
 
     private UnitErrorLines() {}
 
     /**
-     * @param lines as {@code journalctl -o cat} prints them, oldest first
-     * @return of the last run that said anything: what is not everyday, before any usage; the last
-     *     lines where there is nothing of that kind
+     * @param lines the output of {@code journalctl -o cat}, oldest first
+     * @return the non-routine lines before any usage text, from the last start that logged
+     *     anything; the last lines if there are none
      */
-    static List<String> telling(List<String> lines, int most) {
+    static List<String> telling(List<String> lines, int maxLines) {
         List<String> run = lastRun(lines);
-        List<String> telling = run.stream().filter(line -> !EVERYDAY.matcher(line).find()).toList();
-        List<String> kept = telling.isEmpty() ? run : telling;
+        List<String> relevant = run.stream().filter(line -> !ROUTINE.matcher(line).find()).toList();
+        List<String> kept = relevant.isEmpty() ? run : relevant;
         kept = kept.isEmpty() ? lines : kept;
-        return List.copyOf(kept.subList(Math.max(0, kept.size() - most), kept.size()));
+        return List.copyOf(kept.subList(Math.max(0, kept.size() - maxLines), kept.size()));
     }
 
     private static List<String> lastRun(List<String> lines) {
@@ -46,7 +46,7 @@ final class UnitErrorLines {
                 usage = false;
             } else if (line.startsWith("Usage:")) {
                 usage = true;
-            } else if (!line.isBlank() && !OF_SYSTEMD.matcher(line).matches() && !usage) {
+            } else if (!line.isBlank() && !SYSTEMD_MESSAGE.matcher(line).matches() && !usage) {
                 run.add(line);
             }
         }

@@ -1,13 +1,12 @@
 /**
- * etcd clusters on lab hosts: every way that operators configure a member, certificates in every
- * form that they have, and etcd&#39;s own faults.
+ * etcd clusters on lab hosts, covering the configuration styles and key formats found in
+ * production, and etcd faults.
  *
- * <p>What is asked for is a {@link dev.rappel.lab.cluster.ClusterSpec}; what runs is a {@link
- * dev.rappel.lab.cluster.LabCluster}. Between the two everything is data: a member&#39;s options,
- * the files of its configuration style, the certificates. Only {@code Cluster} and what it starts
- * talk to hosts.
+ * <p>A {@link dev.rappel.lab.cluster.ClusterSpec} describes a cluster, and a {@link
+ * dev.rappel.lab.cluster.LabCluster} is a running one. Member options, configuration files and
+ * certificates are plain data; only {@code LabCluster} and its helpers access hosts.
  *
- * <p>Must not know how hosts are made, nor where releases come from.
+ * <p>Must not depend on how hosts are created or where releases come from.
  */
 @NullMarked
 package dev.rappel.lab.cluster;

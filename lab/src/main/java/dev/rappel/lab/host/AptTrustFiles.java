@@ -7,32 +7,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** The files by which the image's own apt trusts a mirror, beside the recipe while it is built. */
+/** Adds the keys and certificates that apt needs to trust a mirror to the image's build context. */
 final class AptTrustFiles {
-    /** The keys that sign it, in one binary file: gpgv and apt both read that. */
+    /** The mirror's signing keys as one binary keyring, which both gpgv and apt can read. */
     static final String KEYS = "mirror.gpg";
 
-    /** The authorities of this machine: a bare Debian has none, and a company has its own. */
-    private static final String AUTHORITIES = "mirror.crt";
+    /**
+     * This machine's CA certificates. A minimal Debian has none, and a corporate mirror may use a
+     * private CA.
+     */
+    private static final String CA_BUNDLE = "mirror.crt";
 
-    private static final Path OF_THIS_MACHINE = Path.of("/etc/ssl/certs/ca-certificates.crt");
+    private static final Path LOCAL_CA_BUNDLE = Path.of("/etc/ssl/certs/ca-certificates.crt");
 
     private AptTrustFiles() {}
 
-    static void layInto(Path folder, DebianMirror mirror) throws IOException {
+    static void layInto(Path directory, DebianMirror mirror) throws IOException {
         if (!mirror.keys().isEmpty()) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             for (Path key : mirror.keys()) {
                 all.write(binary(Files.readAllBytes(key)));
             }
-            Files.write(folder.resolve(KEYS), all.toByteArray());
+            Files.write(directory.resolve(KEYS), all.toByteArray());
         }
-        if (mirror.url().startsWith("https:") && Files.isReadable(OF_THIS_MACHINE)) {
-            Files.copy(OF_THIS_MACHINE, folder.resolve(AUTHORITIES));
+        if (mirror.url().startsWith("https:") && Files.isReadable(LOCAL_CA_BUNDLE)) {
+            Files.copy(LOCAL_CA_BUNDLE, directory.resolve(CA_BUNDLE));
         }
     }
 
-    /** Takes the armour off, as RFC 9580 has it: headers, an empty line, base64, a checksum. */
+    /** Removes the ASCII armor (RFC 9580: headers, a blank line, base64, a checksum). */
     static byte[] binary(byte[] key) {
         String text = new String(key, StandardCharsets.ISO_8859_1);
         if (!text.startsWith("-----BEGIN PGP")) {

@@ -12,16 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The mirror that this machine's own apt gets Debian from, with the keys and the proxy for it, so
- * that a company's mirror serves the lab too. apt itself is asked: it reads one-line lists and
- * deb822 files, preferences and proxies as nobody else does.
+ * The Debian mirror, signing keys and proxy of this machine's apt, so that the lab works with a
+ * corporate mirror. They are queried from apt, because only apt reliably interprets its one-line
+ * lists, deb822 files, preferences and proxy settings.
  *
- * @param url empty where apt has none, as on Ubuntu: then whoever installs takes its own default
- * @param keys files of keys that sign the mirror; empty for Debian's own
- * @param proxy empty where there is none
+ * @param url empty if apt has no Debian mirror, as on Ubuntu; the installer then uses its default
+ * @param keys the mirror's signing key files; empty for Debian's own keys
+ * @param proxy empty if there is none
  */
 record DebianMirror(String url, List<Path> keys, String proxy) {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** {@code 'http://mirror.example/debian/pool/main/b/base-files/…'}, as apt-get(8) prints it. */
     private static final Pattern PACKAGE = Pattern.compile("(?m)^'(https?://[^']+?)/+pool/");
@@ -29,7 +29,7 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
     private static final Pattern PROXY = Pattern.compile("proxy[ =]'([^']*)'");
     private static final Path HELPER = Path.of("/usr/lib/apt/apt-helper");
 
-    /** The option for keys in both kinds of lists, sources.list(5). */
+    /** The signing key option in both list formats; see sources.list(5). */
     private static final Pattern SIGNED_BY =
             Pattern.compile("(?im)signed-by\\s*[:=]\\s*(/[^\\s\\],]+)");
 
@@ -38,33 +38,33 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
     }
 
     /**
-     * @param named a mirror that the user names; empty for apt's
-     * @param work a folder for lists, where apt has none
+     * @param userMirror the user's mirror; empty to use apt's
+     * @param work a scratch directory for package lists, used if apt has none
      */
-    static DebianMirror of(LocalMachine machine, String named, Path work)
+    static DebianMirror of(LocalMachine machine, String userMirror, Path work)
             throws Failure, InterruptedException {
         if (!machine.has("apt-get")) {
-            return new DebianMirror(named, List.of(), "");
+            return new DebianMirror(userMirror, List.of(), "");
         }
-        if (!named.isBlank()) {
-            return new DebianMirror(named, List.of(), proxy(machine, named));
+        if (!userMirror.isBlank()) {
+            return new DebianMirror(userMirror, List.of(), proxy(machine, userMirror));
         }
-        // Ubuntu's mirrors, and those of other descendants, have no Debian.
+        // The mirrors of Ubuntu and other derivatives do not carry Debian.
         String url = machine.distribution().equals(List.of("debian")) ? url(machine, work) : "";
         return new DebianMirror(
                 url, url.isEmpty() ? List.of() : keys(machine, url), proxy(machine, url));
     }
 
-    /** The address from which apt would get a package that every Debian has. */
+    /** Derives the mirror URL from apt's download URL for base-files. */
     private static String url(LocalMachine machine, Path work)
             throws Failure, InterruptedException {
-        List<String> ask = List.of("-qq", "--print-uris", "download", "base-files");
-        Matcher found = PACKAGE.matcher(apt(machine, List.of(), ask));
+        List<String> query = List.of("-qq", "--print-uris", "download", "base-files");
+        Matcher found = PACKAGE.matcher(apt(machine, List.of(), query));
         if (found.find()) {
             return found.group(1);
         }
-        // Images of containers come without lists.
-        List<String> own =
+        // Container images ship without package lists.
+        List<String> listOptions =
                 List.of("-o", "Dir::State::Lists=" + work + "/lists", "-o", "Dir::Cache=" + work);
         try {
             Files.createDirectories(work.resolve("lists/partial"));
@@ -72,8 +72,8 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
         } catch (IOException e) {
             return "";
         }
-        apt(machine, own, List.of("-qq", "update"));
-        found = PACKAGE.matcher(apt(machine, own, ask));
+        apt(machine, listOptions, List.of("-qq", "update"));
+        found = PACKAGE.matcher(apt(machine, listOptions, query));
         return found.find() ? found.group(1) : "";
     }
 
@@ -82,15 +82,15 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
         List<String> all = new ArrayList<>(List.of("apt-get"));
         all.addAll(options);
         all.addAll(words);
-        return machine.run(all, LocalCommand.of(all).with("LC_ALL", "C").within(LIMIT)).out();
+        return machine.run(all, LocalCommand.of(all).with("LC_ALL", "C").within(TIMEOUT)).out();
     }
 
-    /** The keys that the list of the mirror names. */
+    /** Returns the keys referenced by the mirror's sources entry. */
     private static List<Path> keys(LocalMachine machine, String url)
             throws Failure, InterruptedException {
-        List<String> ask = List.of("indextargets", "--format", "$(REPO_URI) $(SOURCESENTRY)");
+        List<String> query = List.of("indextargets", "--format", "$(REPO_URI) $(SOURCESENTRY)");
         List<Path> keys = new ArrayList<>();
-        for (String line : apt(machine, List.of(), ask).lines().distinct().toList()) {
+        for (String line : apt(machine, List.of(), query).lines().distinct().toList()) {
             String[] words = line.split(" ", 2);
             if (words.length == 2 && words[0].replaceAll("/+$", "").equals(url)) {
                 SIGNED_BY
@@ -112,21 +112,21 @@ record DebianMirror(String url, List<Path> keys, String proxy) {
         }
     }
 
-    /** The proxy that apt uses: by host or from a program, else by scheme; apt.conf(5). */
+    /** Returns apt's proxy: per host or auto-detected, otherwise per scheme. See apt.conf(5). */
     private static String proxy(LocalMachine machine, String url)
             throws Failure, InterruptedException {
-        String whole = url.isEmpty() ? "http://debian.example/" : url;
+        String target = url.isEmpty() ? "http://debian.example/" : url;
         List<String> found = new ArrayList<>();
         if (Files.exists(HELPER)) {
-            List<String> ask = List.of(HELPER.toString(), "auto-detect-proxy", whole);
-            found.addAll(quoted(machine.run(ask, LIMIT).out().lines().findFirst().orElse("")));
+            List<String> query = List.of(HELPER.toString(), "auto-detect-proxy", target);
+            found.addAll(quoted(machine.run(query, TIMEOUT).out().lines().findFirst().orElse("")));
         }
         List<String> settings = new ArrayList<>(List.of("apt-config", "shell"));
-        if (whole.startsWith("https:")) {
+        if (target.startsWith("https:")) {
             settings.addAll(List.of("proxy", "Acquire::https::Proxy"));
         }
         settings.addAll(List.of("proxy", "Acquire::http::Proxy"));
-        found.addAll(quoted(machine.run(settings, LIMIT).out()));
+        found.addAll(quoted(machine.run(settings, TIMEOUT).out()));
         String first = found.stream().filter(text -> !text.isEmpty()).findFirst().orElse("");
         return first.equals("DIRECT") ? "" : first;
     }

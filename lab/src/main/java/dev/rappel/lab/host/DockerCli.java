@@ -10,15 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Docker of this machine, driven through its command line: each step can be repeated by hand,
- * and contexts and {@code DOCKER_HOST} mean what they always mean.
+ * Drives Docker through its CLI, so that each step can be repeated by hand and contexts and {@code
+ * DOCKER_HOST} work as usual.
  */
 public final class DockerCli {
-    /**
-     * Long enough for a Docker that is busy with many containers, short enough to notice a dead
-     * one.
-     */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** Long enough for a busy daemon, short enough to detect a hung one. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final CacheFolder cache;
 
@@ -26,16 +23,16 @@ public final class DockerCli {
         this.cache = cache;
     }
 
-    /** Gets Docker ready, with this user's own cache. */
+    /** Ensures that Docker is running, using the current user's cache. */
     public static DockerCli ready(ProgressListener progress) throws Failure, InterruptedException {
         return ready(CacheFolder.ofThisUser(), progress);
     }
 
     /**
-     * A Docker that answers. Where none does and we are root on Debian or Ubuntu, it is installed
-     * and started.
+     * Ensures that Docker is running. As root on Debian or Ubuntu, installs and starts it if
+     * necessary.
      *
-     * @throws Failure REFUSED when there is none and it may not be installed here
+     * @throws Failure REFUSED if Docker is unavailable and cannot be installed here
      */
     public static DockerCli ready(CacheFolder cache, ProgressListener progress)
             throws Failure, InterruptedException {
@@ -43,7 +40,7 @@ public final class DockerCli {
         return new DockerCli(cache);
     }
 
-    /** The Docker of this machine if it answers as it is; nothing is installed or started. */
+    /** Returns Docker if it is already running. Never installs or starts it. */
     public static Optional<DockerCli> answering(CacheFolder cache)
             throws Failure, InterruptedException {
         return new DockerSetup(LocalMachine.real(), cache, ProgressListener.SILENT).answers()
@@ -52,33 +49,33 @@ public final class DockerCli {
     }
 
     /**
-     * Stops Docker if {@link #ready} of this cache started it and no container uses it any more.
-     * Safe to call at any time.
+     * Stops Docker if {@link #ready} started it for this cache and no containers remain. Safe to
+     * call at any time.
      */
     public void stopIfOurs(ProgressListener progress) throws Failure, InterruptedException {
         new DockerSetup(LocalMachine.real(), cache, progress)
                 .stopIfOurs(() -> lines("ps", "-aq").isEmpty());
     }
 
-    /** The command {@code docker words…}, not yet run. */
-    public LocalCommand command(String... words) {
-        return command(List.of(words));
+    /** Builds a {@code docker} command without running it. */
+    public LocalCommand command(String... args) {
+        return command(List.of(args));
     }
 
-    LocalCommand command(List<String> words) {
-        List<String> all = new ArrayList<>(words.size() + 1);
+    LocalCommand command(List<String> args) {
+        List<String> all = new ArrayList<>(args.size() + 1);
         all.add("docker");
-        all.addAll(words);
-        return LocalCommand.of(all).within(PATIENCE);
+        all.addAll(args);
+        return LocalCommand.of(all).within(TIMEOUT);
     }
 
-    /** Runs it and gives its output without the last line feed. */
-    String text(String... words) throws Failure, InterruptedException {
-        return command(words).expect().out().strip();
+    /** Runs a docker command and returns its trimmed output. */
+    String text(String... args) throws Failure, InterruptedException {
+        return command(args).expect().out().strip();
     }
 
-    /** Runs it and gives the lines of its output that are not empty. */
-    List<String> lines(String... words) throws Failure, InterruptedException {
-        return command(words).expect().out().lines().filter(l -> !l.isBlank()).toList();
+    /** Runs a docker command and returns its non-blank output lines. */
+    List<String> lines(String... args) throws Failure, InterruptedException {
+        return command(args).expect().out().lines().filter(l -> !l.isBlank()).toList();
     }
 }

@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kernel's packet filter before and after a dockerd: it adds chains and sets the policy of
- * {@code FORWARD} to DROP, and leaves both behind when it ends.
+ * Restores the firewall after dockerd exits. dockerd adds iptables chains and sets the {@code
+ * FORWARD} policy to DROP, and reverts neither.
  */
 final class DockerFirewallCleanup {
-    private static final Duration GRACE = Duration.ofSeconds(20);
-    private static final String TRACE = "iptables FORWARD ";
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final String STATE_PREFIX = "iptables FORWARD ";
 
-    /** Prints the policy of FORWARD, or nothing where a Docker has been at work before. */
-    private static final String LOOK =
+    /** Prints the FORWARD policy, or nothing if Docker rules already exist. */
+    private static final String READ_POLICY =
             """
             PATH=$PATH:/usr/sbin:/sbin
             iptables-save 2>/dev/null | grep -q DOCKER && exit 0
             iptables -S FORWARD | sed -n 's/^-P FORWARD //p'
             """;
 
-    /** Every rule and chain of Docker's own names one of these; all others stay as they are. */
+    /** Removes the rules and chains that match Docker's names and leaves all others. */
     private static final String CLEAN =
             """
             PATH=$PATH:/usr/sbin:/sbin
@@ -31,26 +31,23 @@ final class DockerFirewallCleanup {
 
     private DockerFirewallCleanup() {}
 
-    /**
-     * The state to remember so that Docker's traces can be removed; empty where they are not ours
-     * to remove.
-     */
+    /** Returns the state to restore later; empty if the lab should leave the rules alone. */
     static Optional<String> beforeDocker(LocalMachine machine)
             throws Failure, InterruptedException {
-        String policy = machine.run(List.of("sh", "-c", LOOK), GRACE).out().strip();
+        String policy = machine.run(List.of("sh", "-c", READ_POLICY), TIMEOUT).out().strip();
         return policy.equals("ACCEPT") || policy.equals("DROP")
-                ? Optional.of(TRACE + policy)
+                ? Optional.of(STATE_PREFIX + policy)
                 : Optional.empty();
     }
 
-    static boolean isTrace(String remembered) {
-        return remembered.startsWith(TRACE);
+    static boolean isTrace(String savedState) {
+        return savedState.startsWith(STATE_PREFIX);
     }
 
-    static void withoutDocker(LocalMachine machine, String remembered)
+    static void withoutDocker(LocalMachine machine, String savedState)
             throws Failure, InterruptedException {
-        String policy = remembered.substring(TRACE.length());
-        // Rules that stay are no reason to fail: the dockerd itself has ended.
-        machine.run(List.of("sh", "-c", CLEAN, "sh", policy), GRACE).ok();
+        String policy = savedState.substring(STATE_PREFIX.length());
+        // Leftover rules are not an error: dockerd itself has stopped.
+        machine.run(List.of("sh", "-c", CLEAN, "sh", policy), TIMEOUT).ok();
     }
 }

@@ -1,16 +1,16 @@
 package dev.rappel.lab.host;
 
 /**
- * The labels on everything that a lab makes in Docker. They are the one truth about what is up:
- * they stay when the cache is lost.
+ * The labels on every Docker object that a lab creates. They are the source of truth for which labs
+ * exist, and survive loss of the cache.
  */
 final class DockerLabels {
     /** The lab's name; on containers and networks. */
     static final String LAB = "dev.rappel.lab";
 
     /**
-     * The attempt that made it; on networks. Two attempts at one name are told apart by it, so that
-     * the one that fails takes back nothing of the other.
+     * Identifies the startup attempt that created a network, so that a failed attempt does not
+     * remove the resources of a concurrent one with the same lab name.
      */
     static final String ATTEMPT = "dev.rappel.lab.attempt";
 

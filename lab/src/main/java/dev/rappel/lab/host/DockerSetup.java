@@ -13,105 +13,108 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gets from a machine as it is to a Docker that answers, or says in one line why not. Only root on
- * Debian or Ubuntu gets anything installed or started, and never where the user named a Docker.
+ * Ensures that Docker is running, or explains why it is not. Installs or starts it only as root on
+ * Debian or Ubuntu, and never if the user selected a specific daemon.
  */
 final class DockerSetup {
-    private static final Duration ANSWER = Duration.ofSeconds(10);
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final LocalMachine machine;
     private final ProgressListener progress;
     private final LocalAptInstaller apt;
-    private final LabDockerDaemon own;
+    private final LabDockerDaemon daemon;
 
     /**
-     * Held while Docker is started or stopped: a second dockerd would wait for the first one's
+     * Held while starting or stopping Docker; a second dockerd would block on the first one's
      * files.
      */
-    private final Path turn;
+    private final Path lockFile;
 
     DockerSetup(LocalMachine machine, CacheFolder cache, ProgressListener progress) {
         this.machine = machine;
         this.progress = progress;
         this.apt = new LocalAptInstaller(machine, cache, progress);
-        this.own = new LabDockerDaemon(machine, cache);
-        this.turn = cache.root().resolve("docker.lock");
+        this.daemon = new LabDockerDaemon(machine, cache);
+        this.lockFile = cache.root().resolve("docker.lock");
     }
 
     void run() throws Failure, InterruptedException {
-        String silence = "there is no docker program on the PATH";
+        String reason = "docker was not found on the PATH";
         if (machine.has("docker")) {
-            LocalCommand.Result answer = ask();
-            if (answer.ok()) {
+            LocalCommand.Result result = probe();
+            if (result.ok()) {
                 return;
             }
-            silence = String.join(" ", answer.lastLines(1));
-            refuseWhereItIsNotOurs(silence);
+            reason = String.join(" ", result.lastLines(1));
+            refuseIfUserManaged(reason);
         }
         if (!machine.root()) {
-            throw Failure.of(Failure.Kind.REFUSED, "Docker does not answer")
-                    .why(silence + "; only root may install or start it")
+            throw Failure.of(Failure.Kind.REFUSED, "Docker is not responding")
+                    .why(reason + "; only root may install or start it")
                     .help(
-                            "start Docker, or run this once as root on Debian or Ubuntu: docker.io is"
-                                    + " installed and started then");
+                            "start Docker, or run this once as root on Debian or Ubuntu to install and start docker.io");
         }
         boolean systemd = machine.init().equals("systemd");
-        try (var _ = InterprocessLock.hold(turn)) {
+        try (var _ = InterprocessLock.hold(lockFile)) {
             if (!answers()) {
-                install(silence);
+                install(reason);
                 start(systemd);
             }
         }
     }
 
     /**
-     * Stops the Docker that the lab started.
+     * Stops Docker if the lab started it.
      *
-     * @param unused asked once nobody else can start or stop it
+     * @param unused evaluated while holding the start/stop lock
      */
     void stopIfOurs(Unused unused) throws Failure, InterruptedException {
-        try (var _ = InterprocessLock.hold(turn)) {
+        try (var _ = InterprocessLock.hold(lockFile)) {
             if (unused.now()) {
-                own.stop();
+                daemon.stop();
             }
         }
     }
 
-    /** Whether no container is left. */
+    /** Checks whether no containers remain. */
     @FunctionalInterface
     interface Unused {
         boolean now() throws Failure, InterruptedException;
     }
 
-    /** Whether there is a Docker to talk to, right now. */
+    /** Whether Docker is currently responding. */
     boolean answers() throws Failure, InterruptedException {
-        return machine.has("docker") && ask().ok();
+        return machine.has("docker") && probe().ok();
     }
 
-    private LocalCommand.Result ask() throws Failure, InterruptedException {
-        return machine.run(List.of("docker", "version", "--format", "{{.Server.Version}}"), ANSWER);
+    private LocalCommand.Result probe() throws Failure, InterruptedException {
+        return machine.run(
+                List.of("docker", "version", "--format", "{{.Server.Version}}"), PROBE_TIMEOUT);
     }
 
-    /** A Docker that the user named, or that does not let this user in, is for the user to mend. */
-    private void refuseWhereItIsNotOurs(String silence) throws Failure {
+    /**
+     * Fails if the user selected the daemon or lacks permission to use it; the lab cannot fix
+     * either.
+     */
+    private void refuseIfUserManaged(String reason) throws Failure {
         for (String name : List.of("DOCKER_HOST", "DOCKER_CONTEXT")) {
             if (!machine.variable(name).isEmpty()) {
-                throw Failure.of(Failure.Kind.REFUSED, "Docker does not answer")
-                        .why(silence)
+                throw Failure.of(Failure.Kind.REFUSED, "Docker is not responding")
+                        .why(reason)
                         .help(
-                                "%s=%s names a Docker that is not there; unset it to use this machine's own"
+                                "%s=%s points to an unreachable daemon; unset it to use the local Docker"
                                         .formatted(name, machine.variable(name)));
             }
         }
-        if (silence.contains("permission denied")) {
+        if (reason.contains("permission denied")) {
             throw Failure.of(Failure.Kind.REFUSED, "this user may not use Docker")
-                    .why(silence)
-                    .help("become a member of the group docker, or run this as root");
+                    .why(reason)
+                    .help("add this user to the docker group, or run as root");
         }
     }
 
-    private void install(String silence) throws Failure, InterruptedException {
+    private void install(String reason) throws Failure, InterruptedException {
         List<String> missing = new ArrayList<>();
         if (!machine.has("dockerd") || !machine.has("docker")) {
             missing.add("docker.io");
@@ -126,13 +129,13 @@ final class DockerSetup {
             return;
         }
         if (!apt.possible()) {
-            throw Failure.of(Failure.Kind.REFUSED, "Docker does not answer")
-                    .why(silence + "; it is installed by itself on Debian and Ubuntu only")
-                    .help("install and start Docker the way your system does it");
+            throw Failure.of(Failure.Kind.REFUSED, "Docker is not responding")
+                    .why(reason + "; automatic installation is supported only on Debian and Ubuntu")
+                    .help("install Docker with your system's package manager and start it");
         }
         apt.install(missing);
         if (!machine.has("docker")) {
-            // Since Debian 13 the client is a package of its own.
+            // Since Debian 13 the client is a separate package.
             apt.install(List.of("docker-cli"));
         }
     }
@@ -141,23 +144,23 @@ final class DockerSetup {
         try (var step = progress.start("starting Docker")) {
             if (systemd) {
                 LocalCommand.Result result =
-                        machine.run(List.of("systemctl", "start", "docker"), START);
+                        machine.run(List.of("systemctl", "start", "docker"), START_TIMEOUT);
                 if (!result.ok()) {
                     throw Failure.of(Failure.Kind.FAILED, "cannot start Docker")
-                            .why("systemctl start docker ended with status " + result.status())
-                            .help("journalctl -u docker tells more")
+                            .why("systemctl start docker exited with status " + result.status())
+                            .help("see journalctl -u docker")
                             .evidence(result.lastLines(5));
                 }
-                awaitAnswer(false);
+                awaitReady(false);
             } else {
                 boolean answers = false;
-                own.start();
+                daemon.start();
                 try {
-                    awaitAnswer(true);
+                    awaitReady(true);
                     answers = true;
                 } finally {
                     if (!answers) {
-                        own.stop();
+                        daemon.stop();
                     }
                 }
             }
@@ -165,24 +168,24 @@ final class DockerSetup {
         }
     }
 
-    private void awaitAnswer(boolean ours) throws Failure, InterruptedException {
-        long limit = System.nanoTime() + START.toNanos();
+    private void awaitReady(boolean startedByLab) throws Failure, InterruptedException {
+        long limit = System.nanoTime() + START_TIMEOUT.toNanos();
         List<String> last = List.of();
         while (System.nanoTime() < limit) {
-            LocalCommand.Result answer = ask();
-            if (answer.ok()) {
+            LocalCommand.Result result = probe();
+            if (result.ok()) {
                 return;
             }
-            last = answer.lastLines(1);
-            if (ours && !own.running()) {
+            last = result.lastLines(1);
+            if (startedByLab && !daemon.running()) {
                 break;
             }
             TimeUnit.MILLISECONDS.sleep(200);
         }
-        throw Failure.of(Failure.Kind.FAILED, "Docker was started and does not answer")
+        throw Failure.of(Failure.Kind.FAILED, "Docker was started but is not responding")
                 .why(String.join(" ", last))
-                .help("all that dockerd said is in " + own.log())
-                .evidence(ours ? tail(own.log()) : List.of());
+                .help("see the dockerd log: " + daemon.log())
+                .evidence(startedByLab ? tail(daemon.log()) : List.of());
     }
 
     private static List<String> tail(Path log) {

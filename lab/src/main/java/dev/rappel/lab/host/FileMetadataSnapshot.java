@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * All files of a host's root file system with what the kernel says about each, but not their
- * content: whatever touches content or rights moves the change time, which nobody can set.
+ * The metadata of every file on a host's root file system. Content is not needed: any change to
+ * content or permissions updates the ctime, which cannot be set.
  */
 record FileMetadataSnapshot(Map<String, Entry> entries) {
 
-    /** Paths that change on a host by themselves, or belong to Docker. */
+    /** Paths that change on their own or are managed by Docker. */
     private static final Pattern VOLATILE =
             Pattern.compile(
                     "/var/log/(journal(/.*)?|wtmp|btmp|lastlog|faillog)|/var/tmp/systemd-private-.*"
@@ -21,11 +21,11 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
                             + "|/etc/(hosts|hostname|resolv\\.conf|mtab|\\.pwd\\.lock)|/\\.dockerenv");
 
     /**
-     * @param type f, d, l, …: find's letters
-     * @param owner user and group, as numbers
-     * @param modified when the content changed, whole seconds
-     * @param changed when anything changed
-     * @param target where a link leads, else empty
+     * @param type find's type letter: f, d, l, …
+     * @param owner the numeric user and group
+     * @param modified the mtime, in whole seconds
+     * @param changed the ctime
+     * @param target the symlink target, or empty
      */
     record Entry(
             String type,
@@ -37,13 +37,13 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
             String target) {
 
         /**
-         * Whether one can stand for the other. A folder is its rights; its content is listed
-         * itself.
+         * Whether the entries are equivalent. Directories are compared by mode and owner only,
+         * since their contents have their own entries.
          */
         boolean like(Entry other) {
-            boolean rights =
+            boolean samePermissions =
                     type.equals(other.type) && mode.equals(other.mode) && owner.equals(other.owner);
-            return rights
+            return samePermissions
                     && (type.equals("d")
                             || (size.equals(other.size)
                                     && modified.equals(other.modified)
@@ -56,11 +56,11 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
     }
 
     /**
-     * The differences, by path.
+     * The paths that differ between two snapshots.
      *
-     * @param added is here and was not
-     * @param changed is here and was, but has been touched
-     * @param removed was here
+     * @param added paths only in the later snapshot
+     * @param changed paths in both that were modified
+     * @param removed paths only in the earlier snapshot
      */
     record Difference(List<String> added, List<String> changed, List<String> removed) {
         boolean none() {
@@ -84,37 +84,37 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
             if (item.isBlank()) {
                 continue;
             }
-            String[] w = item.split(" ", 8);
-            if (w.length < 8) {
-                throw new IllegalArgumentException("not a line of find: " + item);
+            String[] fields = item.split(" ", 8);
+            if (fields.length < 8) {
+                throw new IllegalArgumentException("unexpected find output: " + item);
             }
-            int tab = w[7].lastIndexOf('\t');
-            String path = w[7].substring(0, tab);
+            int tab = fields[7].lastIndexOf('\t');
+            String path = fields[7].substring(0, tab);
             if (!VOLATILE.matcher(path).matches()) {
                 entries.put(
                         path,
                         new Entry(
-                                w[0],
-                                w[1],
-                                w[2] + ":" + w[3],
-                                w[4],
-                                w[5].replaceFirst("\\..*", ""),
-                                w[6],
-                                w[7].substring(tab + 1)));
+                                fields[0],
+                                fields[1],
+                                fields[2] + ":" + fields[3],
+                                fields[4],
+                                fields[5].replaceFirst("\\..*", ""),
+                                fields[6],
+                                fields[7].substring(tab + 1)));
             }
         }
         return new FileMetadataSnapshot(entries);
     }
 
     /**
-     * The files that were touched since an earlier listing of the same host, whether or not they
-     * were put back.
+     * Returns the files touched since an earlier snapshot of the same host, even if they were
+     * restored.
      */
     Difference since(FileMetadataSnapshot earlier) {
         return compare(earlier, path -> get(path).untouchedSince(earlier.get(path)));
     }
 
-    /** The files that differ from those of an earlier listing; their change times do not matter. */
+    /** Returns the files that differ from an earlier snapshot, ignoring ctime. */
     Difference unlike(FileMetadataSnapshot earlier) {
         return compare(earlier, path -> get(path).like(earlier.get(path)));
     }
@@ -132,7 +132,7 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
         List<String> changed = new ArrayList<>();
         for (String path : entries.keySet()) {
             if (!earlier.entries.containsKey(path)) {
-                // The content of an added folder is part of it.
+                // An added directory implies its contents.
                 if (added.isEmpty() || !path.startsWith(added.getLast() + "/")) {
                     added.add(path);
                 }

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The files for a host's first boot: the script, its own host keys, who may log in. Kept in the
- * lab's folder, so that the host can be made again as the same host.
+ * The files for a host's first boot: the script, host keys and authorized keys. They are kept in
+ * the lab directory so that the host can be recreated with the same identity.
  */
 final class FirstBootFiles {
     static final List<String> KEY_TYPES = List.of("ed25519", "ecdsa");
@@ -23,8 +23,8 @@ final class FirstBootFiles {
         for (String type : KEY_TYPES) {
             folder.keyPair(seed.resolve("ssh_host_" + type + "_key"), type, host);
         }
-        Path mine = folder.key().resolveSibling(folder.key().getFileName() + ".pub");
-        folder.write(seed.resolve("authorized_keys"), folder.read(mine));
+        Path clientPublicKey = folder.key().resolveSibling(folder.key().getFileName() + ".pub");
+        folder.write(seed.resolve("authorized_keys"), folder.read(clientPublicKey));
         folder.write(seed.resolve("first-boot"), script);
     }
 }

@@ -3,8 +3,8 @@ package dev.rappel.lab.host;
 import java.util.Optional;
 
 /**
- * The script that a container runs before its first boot, as root and before systemd, to become the
- * host that was asked for. The files it speaks of lie beside it.
+ * Generates the script that configures a container as the requested host. It runs as root before
+ * systemd first starts, from the directory that holds the files it installs.
  */
 final class FirstBootScript {
     private FirstBootScript() {}
@@ -81,7 +81,7 @@ final class FirstBootScript {
             s.append("echo 'Defaults lecture=always' >>sudoers\n");
         }
         s.append("install -m 440 sudoers /etc/sudoers.d/lab\n");
-        // Standard input, so that it is never an argument that `ps` shows.
+        // Pass the password on standard input so that `ps` never shows it.
         password.ifPresent(p ->
                 s.append("chpasswd <<'RAPPEL-LAB-PASSWORD'\n")
                         .append(options.user())
@@ -92,7 +92,7 @@ final class FirstBootScript {
 
     private static void ssh(StringBuilder s, HostOptions options) {
         s.append("{\n");
-        // sshd takes the first value it reads: this file comes before the image's own.
+        // sshd uses the first value it reads, and this file sorts before the image's own.
         s.append("echo 'Port ").append(options.sshPort()).append("'\n");
         s.append("echo 'HostKey /etc/ssh/ssh_host_ed25519_key'\n");
         s.append("echo 'HostKey /etc/ssh/ssh_host_ecdsa_key'\n");

@@ -12,15 +12,14 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The clean state of a host: noted when it had booted, and brought back without a boot. Whatever
- * cannot be brought back that way makes the host anew, with the same address and host keys.
+ * Records a host's state after boot and restores it without rebooting. If that fails, recreates the
+ * host with the same address and host keys.
  */
 final class HostCleanState {
-    private static final Duration BOOT = Duration.ofSeconds(60);
+    private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The folders that are copied when the host is clean: where hosts are changed, and where the
-     * first boot did.
+     * The directories backed up from the clean host: those that tests and the first boot modify.
      */
     private static final List<String> COPIED =
             List.of("etc", "home", "root", "var", "usr/local", "opt", "srv");
@@ -36,21 +35,23 @@ final class HostCleanState {
                                     .asMatchPredicate()
                                     .negate());
 
-    /** More changes than this outside the copied folders: making the host anew is faster. */
-    private static final int MOST_FROM_IMAGE = 20;
+    /**
+     * With more changes than this outside the backed-up directories, recreating the host is faster.
+     */
+    private static final int MAX_FILES_FROM_IMAGE = 20;
 
     private final LabHost host;
-    private final Path note;
+    private final Path stateFile;
     private final Path copy;
 
     HostCleanState(LabHost host) {
         this.host = host;
         Path base = host.folder().clean(host.name());
-        this.note = base.resolveSibling(host.name() + ".state");
+        this.stateFile = base.resolveSibling(host.name() + ".state");
         this.copy = base.resolveSibling(host.name() + ".tar");
     }
 
-    /** Notes that the host is clean as it is now. */
+    /** Records the current state as the clean state. */
     void note() throws Failure, InterruptedException {
         List<String> tar = new ArrayList<>(List.of("tar", "--format=posix", "--numeric-owner"));
         tar.addAll(List.of("--ignore-failed-read", "--warning=no-file-ignored"));
@@ -65,22 +66,23 @@ final class HostCleanState {
         LocalCommand.of(words).expect();
         String state =
                 host.must(HostStateSnapshot.script("state") + "state; echo @@files; files").out();
-        host.folder().write(note, state);
+        host.folder().write(stateFile, state);
     }
 
-    /** Brings it back. */
+    /** Restores the clean state. */
     LabHost.Reset bringBack() throws Failure, InterruptedException {
         HostFaults.revive(host);
-        List<String> left = Files.exists(note) ? inPlace() : List.of("no note of its clean state");
-        if (!left.isEmpty()) {
-            makeAgain();
+        List<String> remaining =
+                Files.exists(stateFile) ? restoreInPlace() : List.of("no clean state was recorded");
+        if (!remaining.isEmpty()) {
+            recreate();
         }
-        return new LabHost.Reset(!left.isEmpty(), left);
+        return new LabHost.Reset(!remaining.isEmpty(), remaining);
     }
 
-    /** The differences that remain after all that can be done without making the host anew. */
-    private List<String> inPlace() throws Failure, InterruptedException {
-        HostStateSnapshot clean = HostStateSnapshot.parse(host.folder().read(note));
+    /** Restores the host in place and returns the remaining differences. */
+    private List<String> restoreInPlace() throws Failure, InterruptedException {
+        HostStateSnapshot clean = HostStateSnapshot.parse(host.folder().read(stateFile));
         LocalCommand.Result quiet =
                 host.exec(
                         HostStateSnapshot.script("state") + HostStateSnapshot.script("quiet"),
@@ -105,12 +107,12 @@ final class HostCleanState {
             return finish.lastLines(3);
         }
         HostStateSnapshot now = HostStateSnapshot.parse(finish.out());
-        List<String> left = now.unlike(clean);
-        if (left.isEmpty()) {
-            // Restored files have new change times, which are the clean ones from now on.
-            host.folder().write(note, finish.out());
+        List<String> remaining = now.unlike(clean);
+        if (remaining.isEmpty()) {
+            // Restored files have new ctimes, which become the new baseline.
+            host.folder().write(stateFile, finish.out());
         }
-        return left;
+        return remaining;
     }
 
     private boolean restored(FileMetadataSnapshot.Difference touched)
@@ -121,7 +123,7 @@ final class HostCleanState {
         List<String> missing = new ArrayList<>(touched.changed());
         missing.addAll(touched.removed());
         List<String> fromImage = missing.stream().filter(IN_COPY.negate()).toList();
-        if (fromImage.size() > MOST_FROM_IMAGE) {
+        if (fromImage.size() > MAX_FILES_FROM_IMAGE) {
             return false;
         }
         StringBuilder lists = new StringBuilder();
@@ -152,7 +154,7 @@ final class HostCleanState {
                 .ok();
     }
 
-    /** Takes single files from a container of the same image that was never started. */
+    /** Copies individual files from a never-started container of the same image. */
     private boolean fromImage(List<String> paths) throws Failure, InterruptedException {
         String pristine = host.container() + "-pristine";
         DockerCli docker = host.docker();
@@ -182,14 +184,14 @@ final class HostCleanState {
         }
     }
 
-    private void makeAgain() throws Failure, InterruptedException {
+    private void recreate() throws Failure, InterruptedException {
         Path words = host.folder().seed(host.name()).resolveSibling(host.name() + ".docker");
         List<String> create = host.folder().read(words).lines().toList();
         host.docker().command("rm", "-f", "-v", host.container()).expect();
         HostContainer.make(host, create);
         HostContainer.start(host);
-        host.booted(BOOT);
-        host.sshReady(BOOT);
+        host.booted(BOOT_TIMEOUT);
+        host.sshReady(BOOT_TIMEOUT);
         note();
     }
 }

@@ -5,13 +5,14 @@ import dev.rappel.lab.process.LocalCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The container that a host is, as Docker sees it. */
+/** Creates and starts the Docker container of a host. */
 final class HostContainer {
     private HostContainer() {}
 
     /**
-     * The words after {@code docker} that make it. Not privileged: systemd needs to mount, the
-     * faults need to filter and shape, and nothing of this machine is reachable from inside.
+     * Returns the {@code docker} arguments that create the container. It is not privileged: systemd
+     * needs to mount, faults need to filter and shape traffic, and nothing on this machine is
+     * accessible from inside.
      */
     static List<String> words(
             String image,
@@ -20,53 +21,53 @@ final class HostContainer {
             LabHost host,
             HostOptions options,
             List<LabHost> neighbours) {
-        List<String> words = new ArrayList<>(List.of("create", "--name", host.container()));
-        words.addAll(List.of("--hostname", host.name()));
-        words.addAll(List.of("--network", network.name(), "--ip", host.address()));
-        words.addAll(List.of("--label", DockerLabels.LAB + "=" + lab));
-        words.addAll(List.of("--label", DockerLabels.HOST + "=" + host.name()));
-        words.addAll(List.of("--label", DockerLabels.USER + "=" + host.user()));
-        words.addAll(List.of("--label", DockerLabels.PORT + "=" + host.port()));
-        words.addAll(List.of("--label", DockerLabels.JUMP + "=" + host.behindJump()));
-        words.addAll(List.of("--cap-add", "SYS_ADMIN", "--cap-add", "NET_ADMIN"));
-        // As on any host, root may see which program another user's process runs: /proc/PID/exe.
-        words.addAll(List.of("--cap-add", "SYS_PTRACE"));
-        // And put a program before others.
-        words.addAll(List.of("--cap-add", "SYS_NICE"));
-        words.addAll(List.of("--security-opt", "seccomp=unconfined"));
-        words.addAll(List.of("--security-opt", "apparmor=unconfined"));
-        words.addAll(List.of("--cgroupns", "private", "--env", "container=docker"));
-        words.addAll(List.of("--tmpfs", "/run", "--tmpfs", "/run/lock"));
-        // Docker's own default is noexec, which an ordinary host's /tmp is not.
+        List<String> args = new ArrayList<>(List.of("create", "--name", host.container()));
+        args.addAll(List.of("--hostname", host.name()));
+        args.addAll(List.of("--network", network.name(), "--ip", host.address()));
+        args.addAll(List.of("--label", DockerLabels.LAB + "=" + lab));
+        args.addAll(List.of("--label", DockerLabels.HOST + "=" + host.name()));
+        args.addAll(List.of("--label", DockerLabels.USER + "=" + host.user()));
+        args.addAll(List.of("--label", DockerLabels.PORT + "=" + host.port()));
+        args.addAll(List.of("--label", DockerLabels.JUMP + "=" + host.behindJump()));
+        args.addAll(List.of("--cap-add", "SYS_ADMIN", "--cap-add", "NET_ADMIN"));
+        // Lets root read /proc/PID/exe of other users' processes, as on a real host.
+        args.addAll(List.of("--cap-add", "SYS_PTRACE"));
+        // Lets root raise process priorities.
+        args.addAll(List.of("--cap-add", "SYS_NICE"));
+        args.addAll(List.of("--security-opt", "seccomp=unconfined"));
+        args.addAll(List.of("--security-opt", "apparmor=unconfined"));
+        args.addAll(List.of("--cgroupns", "private", "--env", "container=docker"));
+        args.addAll(List.of("--tmpfs", "/run", "--tmpfs", "/run/lock"));
+        // Docker defaults to noexec, unlike /tmp on a typical host.
         String exec = options.noexecTmp() ? "noexec" : "exec";
         String size = options.hardened() ? ",size=1m" : "";
-        words.addAll(List.of("--tmpfs", "/tmp:mode=1777," + exec + size));
+        args.addAll(List.of("--tmpfs", "/tmp:mode=1777," + exec + size));
         for (HostOptions.SmallDisk disk : options.smallDisks()) {
-            words.addAll(List.of("--tmpfs", disk.path() + ":exec,mode=0755,size=" + disk.bytes()));
+            args.addAll(List.of("--tmpfs", disk.path() + ":exec,mode=0755,size=" + disk.bytes()));
         }
-        // A reboot from inside ends the container; the host comes back, as a real one does.
-        words.addAll(List.of("--restart", "unless-stopped"));
+        // A reboot from inside stops the container, so restart it like a real host.
+        args.addAll(List.of("--restart", "unless-stopped"));
         for (LabHost neighbour : neighbours) {
             if (!neighbour.name().equals(host.name())) {
-                words.addAll(List.of("--add-host", neighbour.name() + ":" + neighbour.address()));
+                args.addAll(List.of("--add-host", neighbour.name() + ":" + neighbour.address()));
             }
         }
-        words.add(image);
-        return List.copyOf(words);
+        args.add(image);
+        return List.copyOf(args);
     }
 
-    /** Makes it and gives it its seed; it is not started yet. */
-    static void make(LabHost host, List<String> words) throws Failure, InterruptedException {
-        LocalCommand.Result result = host.docker().command(words).run();
+    /** Creates the container and copies in its first-boot files, without starting it. */
+    static void make(LabHost host, List<String> args) throws Failure, InterruptedException {
+        LocalCommand.Result result = host.docker().command(args).run();
         if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot make host " + host.name())
+            throw Failure.of(Failure.Kind.FAILED, "cannot create host " + host.name())
                     .why(String.join(" ", result.lastLines(1)));
         }
-        // Kept, so that the same container can be made once more.
+        // Saved so that the same container can be recreated.
         host.folder()
                 .write(
                         host.folder().seed(host.name()).resolveSibling(host.name() + ".docker"),
-                        String.join("\n", words) + "\n");
+                        String.join("\n", args) + "\n");
         host.docker()
                 .command(
                         "cp",

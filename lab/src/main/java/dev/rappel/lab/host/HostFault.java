@@ -6,26 +6,26 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A fault of one host. Each can be undone, and each shows in the state of the host itself, so that
- * it is found again without any note of it; only {@link Reboot} is over when it is done.
+ * A fault of one host. Every fault can be undone and is detected from the host's own state, so no
+ * record is kept. The exception is {@link Reboot}, which leaves nothing to undo.
  */
 public sealed interface HostFault {
-    /** Frozen: nothing runs, nothing answers, connections stay open. */
+    /** Freezes the host: nothing runs or responds, but connections stay open. */
     record Pause() implements HostFault {}
 
-    /** Switched off without a word. Undone, it boots. */
+    /** Powers the host off without a shutdown. Undoing it boots the host. */
     record Kill() implements HostFault {}
 
-    /** Booted anew, in an orderly way. There is nothing to undo. */
+    /** Reboots the host cleanly. There is nothing to undo. */
     record Reboot() implements HostFault {}
 
-    /** No packet in or out but over loopback; what the lab does through Docker still works. */
+    /** Drops all traffic except loopback. Access through Docker still works. */
     record CutOff() implements HostFault {}
 
     /**
-     * No packet in or out, but over loopback, to or from these TCP ports.
+     * Drops all non-loopback traffic to or from these TCP ports.
      *
-     * @param ports one or more, kept sorted
+     * @param ports one or more ports, stored sorted
      */
     record CutPorts(List<Integer> ports) implements HostFault {
         public CutPorts {
@@ -34,18 +34,19 @@ public sealed interface HostFault {
     }
 
     /**
-     * The file system that holds a path is full but for some bytes. Only a file system with a size
-     * of its own is ever filled (see {@link HostOptions#withSmallDisk}), never this machine's disk.
+     * Fills the file system that contains a path. Only size-limited file systems are filled (see
+     * {@link HostOptions#withSmallDisk}), never this machine's disk.
      *
-     * @param path absolute
-     * @param left bytes that stay free; memory is given out in pages, so it may be a page less
+     * @param path an absolute path
+     * @param left the bytes to leave free; may be up to a page less, as memory is allocated in
+     *     pages
      */
     record FillDisk(String path, long left) implements HostFault {}
 
-    /** Nobody gets in over SSH. */
+    /** Prevents all SSH logins. */
     record BreakSshd(Sshd how) implements HostFault {}
 
-    /** The ways in which sshd is broken. */
+    /** How sshd is broken. */
     enum Sshd {
         /** Not running: the port is closed. */
         STOPPED,
@@ -54,9 +55,9 @@ public sealed interface HostFault {
     }
 
     /**
-     * Every packet that leaves comes later.
+     * Delays every outgoing packet.
      *
-     * @param delay by how much, whole milliseconds
+     * @param delay the delay, in whole milliseconds
      */
     record SlowNetwork(Duration delay) implements HostFault {}
 
@@ -68,13 +69,13 @@ public sealed interface HostFault {
     record NarrowNetwork(long bytesPerSecond) implements HostFault {}
 
     /**
-     * Writes to the host's disk are held to a rate.
+     * Limits the host's disk write rate.
      *
      * @param bytesPerSecond 1000 or more
      */
     record SlowDisk(long bytesPerSecond) implements HostFault {}
 
-    /** The fault in words for people: "cut off ports 2379, 2380". */
+    /** Returns a human-readable description, such as "cut off ports 2379, 2380". */
     default String shown() {
         return switch (this) {
             case Pause() -> "paused";
@@ -85,15 +86,15 @@ public sealed interface HostFault {
                     "cut off ports "
                             + ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
             case FillDisk(String path, long left) ->
-                    "%s is full but for %d bytes".formatted(path, left);
+                    "%s is full (%d bytes free)".formatted(path, left);
             case BreakSshd(Sshd how) ->
                     switch (how) {
                         case STOPPED -> "sshd is stopped";
-                        case REFUSING -> "sshd refuses everybody";
+                        case REFUSING -> "sshd refuses all logins";
                     };
             case SlowNetwork(Duration delay) -> "network delayed by " + delay.toMillis() + " ms";
-            case NarrowNetwork(long rate) -> "network held to " + rate + " bytes/s";
-            case SlowDisk(long rate) -> "disk writes held to " + rate + " bytes/s";
+            case NarrowNetwork(long rate) -> "network limited to " + rate + " bytes/s";
+            case SlowDisk(long rate) -> "disk writes limited to " + rate + " bytes/s";
         };
     }
 }

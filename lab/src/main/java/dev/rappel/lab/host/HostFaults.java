@@ -9,17 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Makes faults on hosts, finds those that are there, and undoes them. */
+/** Injects, lists and undoes host faults. */
 public final class HostFaults {
-    private static final Duration BOOT = Duration.ofSeconds(60);
+    private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
 
     private HostFaults() {}
 
     /**
-     * Makes a fault. One of the same kind that is there already is replaced.
+     * Injects a fault, replacing any active fault of the same kind.
      *
-     * @throws Failure REFUSED when this kernel, or this host, cannot have it; nothing is changed
-     *     then
+     * @throws Failure REFUSED if the kernel or host does not support it; nothing is changed
      */
     public static void inject(LabHost host, HostFault fault) throws Failure, InterruptedException {
         switch (fault) {
@@ -35,16 +34,16 @@ public final class HostFaults {
             }
             case HostFault.Reboot() -> {
                 host.docker().command("restart", "--time", "20", host.container()).expect();
-                up(host);
+                awaitUp(host);
             }
             default -> {
-                refuseUnlessPossible(host, fault);
-                refuseUnlessDone(host, fault, run(host, "make", words(fault)));
+                requireSupported(host, fault);
+                requireSuccess(host, fault, run(host, "make", words(fault)));
             }
         }
     }
 
-    /** Undoes a fault; that it is not there is fine. Returns when the host is usable again. */
+    /** Undoes a fault if it is active, and returns when the host is usable again. */
     public static void undo(LabHost host, HostFault fault) throws Failure, InterruptedException {
         switch (fault) {
             case HostFault.Pause() -> {
@@ -55,44 +54,41 @@ public final class HostFaults {
             case HostFault.Kill() -> {
                 if (!state(host).equals("running")) {
                     HostContainer.start(host);
-                    up(host);
+                    awaitUp(host);
                 }
             }
-            case HostFault.Reboot() -> host.booted(BOOT);
-            default -> refuseUnlessDone(host, fault, run(host, "undo", words(fault)));
+            case HostFault.Reboot() -> host.booted(BOOT_TIMEOUT);
+            default -> requireSuccess(host, fault, run(host, "undo", words(fault)));
         }
     }
 
-    /** Undoes the faults that would keep a host from being restored as a whole. */
+    /** Undoes the faults that would block a reset of the host. */
     static void revive(LabHost host) throws Failure, InterruptedException {
         switch (state(host)) {
             case "running" -> {}
             case "paused" -> host.docker().command("unpause", host.container()).expect();
             default -> {
                 HostContainer.start(host);
-                host.booted(BOOT);
+                host.booted(BOOT_TIMEOUT);
             }
         }
         run(host, "undo", List.of("slow-disk")).ok();
     }
 
-    /** Undoes whatever there is. */
+    /** Undoes all active faults. */
     public static void undoAll(LabHost host) throws Failure, InterruptedException {
-        List<HostFault> there = active(host);
-        for (HostFault fault : there) {
+        List<HostFault> activeFaults = active(host);
+        for (HostFault fault : activeFaults) {
             undo(host, fault);
             if (fault instanceof HostFault.Pause || fault instanceof HostFault.Kill) {
-                // Only now can be seen what else there is.
+                // Other faults become visible only once the host runs again.
                 undoAll(host);
                 return;
             }
         }
     }
 
-    /**
-     * The faults that the host has, read from the host itself. Of one that is paused or off nothing
-     * else can be seen.
-     */
+    /** Reads the active faults from the host. A paused or stopped host reports only that fault. */
     public static List<HostFault> active(LabHost host) throws Failure, InterruptedException {
         return switch (state(host)) {
             case "paused" -> List.of(new HostFault.Pause());
@@ -107,32 +103,35 @@ public final class HostFaults {
     }
 
     /**
-     * Empty when the host can have this fault; else why not, for a test that is skipped by name.
+     * Returns why the host does not support the fault, or empty if it does. Tests use this as their
+     * skip reason.
      */
     public static Optional<String> impossible(LabHost host, HostFault fault)
             throws Failure, InterruptedException {
         return switch (fault) {
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() -> Optional.empty();
             default -> {
-                LocalCommand.Result can = run(host, "can", words(fault));
-                yield can.ok() ? Optional.empty() : Optional.of(String.join(" ", can.lastLines(1)));
+                LocalCommand.Result check = run(host, "can", words(fault));
+                yield check.ok()
+                        ? Optional.empty()
+                        : Optional.of(String.join(" ", check.lastLines(1)));
             }
         };
     }
 
-    private static void refuseUnlessPossible(LabHost host, HostFault fault)
+    private static void requireSupported(LabHost host, HostFault fault)
             throws Failure, InterruptedException {
         Optional<String> reason = impossible(host, fault);
         if (reason.isPresent()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "host %s cannot have this fault: %s"
+                            "host %s does not support this fault: %s"
                                     .formatted(host.name(), fault.shown()))
                     .why(reason.get());
         }
     }
 
-    private static void refuseUnlessDone(LabHost host, HostFault fault, LocalCommand.Result result)
+    private static void requireSuccess(LabHost host, HostFault fault, LocalCommand.Result result)
             throws Failure {
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "host " + host.name() + ": " + fault.shown())
@@ -141,14 +140,14 @@ public final class HostFaults {
         }
     }
 
-    /** The state by Docker: running, paused, exited, … */
+    /** Returns the container state: running, paused, exited, … */
     private static String state(LabHost host) throws Failure, InterruptedException {
         return host.docker().text("inspect", "--format", "{{.State.Status}}", host.container());
     }
 
-    private static void up(LabHost host) throws Failure, InterruptedException {
-        host.booted(BOOT);
-        host.sshReady(BOOT);
+    private static void awaitUp(LabHost host) throws Failure, InterruptedException {
+        host.booted(BOOT_TIMEOUT);
+        host.sshReady(BOOT_TIMEOUT);
     }
 
     private static LocalCommand.Result run(LabHost host, String verb, List<String> words)
@@ -158,7 +157,7 @@ public final class HostFaults {
         return host.exec(HostStateSnapshot.script("faults"), args.toArray(String[]::new));
     }
 
-    /** The words of {@code faults.sh} for a fault; {@link #parse} reads the same. */
+    /** Returns the {@code faults.sh} arguments for a fault; the inverse of {@link #parse}. */
     static List<String> words(HostFault fault) {
         return switch (fault) {
             case HostFault.CutOff() -> List.of("cut-off");
@@ -179,28 +178,33 @@ public final class HostFaults {
                     List.of("narrow-network", String.valueOf(rate));
             case HostFault.SlowDisk(long rate) -> List.of("slow-disk", String.valueOf(rate));
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() ->
-                    throw new IllegalArgumentException("Docker's to make: " + fault);
+                    throw new IllegalArgumentException(
+                            "fault is handled by Docker, not faults.sh: " + fault);
         };
     }
 
-    /** Reads a line that {@code faults.sh list} printed; empty for one that it does not know. */
+    /** Parses a line of {@code faults.sh list}; empty if it is not recognised. */
     static Optional<HostFault> parse(String line) {
-        String[] w = line.strip().split(" ", 3);
-        return switch (w[0]) {
+        String[] fields = line.strip().split(" ", 3);
+        return switch (fields[0]) {
             case "cut-off" -> Optional.of(new HostFault.CutOff());
             case "cut-ports" ->
                     Optional.of(
                             new HostFault.CutPorts(
-                                    Arrays.stream(w[1].split(",", -1))
+                                    Arrays.stream(fields[1].split(",", -1))
                                             .map(Integer::valueOf)
                                             .toList()));
-            case "fill-disk" -> Optional.of(new HostFault.FillDisk(w[2], Long.parseLong(w[1])));
+            case "fill-disk" ->
+                    Optional.of(new HostFault.FillDisk(fields[2], Long.parseLong(fields[1])));
             case "stop-sshd" -> Optional.of(new HostFault.BreakSshd(HostFault.Sshd.STOPPED));
             case "refuse-ssh" -> Optional.of(new HostFault.BreakSshd(HostFault.Sshd.REFUSING));
             case "slow-network" ->
-                    Optional.of(new HostFault.SlowNetwork(Duration.ofMillis(Long.parseLong(w[1]))));
-            case "narrow-network" -> Optional.of(new HostFault.NarrowNetwork(Long.parseLong(w[1])));
-            case "slow-disk" -> Optional.of(new HostFault.SlowDisk(Long.parseLong(w[1])));
+                    Optional.of(
+                            new HostFault.SlowNetwork(
+                                    Duration.ofMillis(Long.parseLong(fields[1]))));
+            case "narrow-network" ->
+                    Optional.of(new HostFault.NarrowNetwork(Long.parseLong(fields[1])));
+            case "slow-disk" -> Optional.of(new HostFault.SlowDisk(Long.parseLong(fields[1])));
             default -> Optional.empty();
         };
     }

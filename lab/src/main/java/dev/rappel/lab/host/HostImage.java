@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The image that all hosts boot, named for the recipe it was made of. Docker may lose it: a copy in
- * the cache brings it back in seconds.
+ * The image that all hosts boot, tagged with the hash of its recipe. If Docker loses it, it is
+ * reloaded from the cache in seconds.
  */
 public final class HostImage {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final DockerCli docker;
     private final CacheFolder cache;
@@ -35,10 +35,10 @@ public final class HostImage {
     }
 
     /**
-     * Sees to it that Docker has the image: it has it, or the cache has it, or it is made now.
+     * Ensures that Docker has the image, loading it from the cache or building it if necessary.
      *
-     * @return its name
-     * @throws Failure when it cannot be made; nothing half-made is left then
+     * @return the image name
+     * @throws Failure if the build fails; no partial results are left
      */
     public static String ready(DockerCli docker, CacheFolder cache, ProgressListener progress)
             throws Failure, InterruptedException {
@@ -50,11 +50,11 @@ public final class HostImage {
             return name();
         }
         try (var _ = InterprocessLock.hold(cache.images().resolve("host.lock"))) {
-            // While we waited for the lock, another lab may have made it.
-            if (!there(docker, name()) && !loaded()) {
-                sweep();
+            // Another lab may have built it while we waited for the lock.
+            if (!there(docker, name()) && !loadFromCache()) {
+                removeStaleBuilds();
                 new HostImageBuild(docker, cache, progress).make(name());
-                keep();
+                saveToCache();
             }
         }
         return name();
@@ -64,7 +64,7 @@ public final class HostImage {
         return docker.command("image", "inspect", "--format", "{{.Id}}", image).run().ok();
     }
 
-    private boolean loaded() throws Failure, InterruptedException {
+    private boolean loadFromCache() throws Failure, InterruptedException {
         for (Packing packing : Packing.values()) {
             Path file = file(packing);
             if (Files.exists(file) && LocalMachine.real().has(packing.program)) {
@@ -81,14 +81,14 @@ public final class HostImage {
         return false;
     }
 
-    /** Keeps a copy beside Docker. The image is good without it, so a failure here is none. */
-    private void keep() throws Failure, InterruptedException {
+    /** Saves a copy in the cache. Failures are ignored, since the image works without it. */
+    private void saveToCache() throws Failure, InterruptedException {
         Packing packing = Packing.best();
         Path file = file(packing);
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        try (var step = progress.start("host image: keeping a copy in the cache")) {
-            boolean whole = pipe("docker save " + name() + " | " + packing.pack + " >\"$1\"", part);
-            if (whole) {
+        try (var step = progress.start("host image: saving a copy in the cache")) {
+            boolean saved = pipe("docker save " + name() + " | " + packing.pack + " >\"$1\"", part);
+            if (saved) {
                 Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
                 step.done();
             }
@@ -103,22 +103,24 @@ public final class HostImage {
         return cache.images().resolve("host-" + ImageRecipe.hash() + ".tar." + packing.ending);
     }
 
-    /** Both ends of the pipe count: a cut-off copy must not look like a whole one. */
+    /**
+     * Runs a pipeline with pipefail, so that a truncated copy is not mistaken for a complete one.
+     */
     private static boolean pipe(String line, Path file) throws Failure, InterruptedException {
         String script = "set -o pipefail; " + line;
         return LocalCommand.of("bash", "-c", script, "bash", file.toString())
-                .within(LIMIT)
+                .within(TIMEOUT)
                 .run()
                 .ok();
     }
 
-    /** Removes the remains of an earlier try that was killed. */
-    private void sweep() throws Failure, InterruptedException {
+    /** Removes leftovers of an earlier build that was killed. */
+    private void removeStaleBuilds() throws Failure, InterruptedException {
         try (Stream<Path> files = Files.list(cache.images())) {
             List<Path> old =
                     files.filter(p -> p.getFileName().toString().startsWith("making-")).toList();
-            for (Path folder : old) {
-                HostImageBuild.delete(folder);
+            for (Path directory : old) {
+                HostImageBuild.delete(directory);
             }
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the lab's cache")
@@ -131,7 +133,7 @@ public final class HostImage {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            // It is in the cache, which may be deleted at any time.
+            // A leftover cache file is harmless.
             return;
         }
     }

@@ -12,53 +12,50 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Makes the image of a host: from a Debian that Docker has or can pull, else from one that
- * debootstrap makes on this machine.
- */
+/** Builds the host image from a local or pulled Debian image, falling back to debootstrap. */
 final class HostImageBuild {
     private static final String DEBIAN = "debian:bookworm-slim";
     private static final String OWN_BASE = "rappel-lab-base";
 
-    /** A registry that cannot be reached must not cost the time that debootstrap takes. */
+    /** Short, so that an unreachable registry does not cost more time than debootstrap. */
     private static final Duration SHORT_PULL = Duration.ofSeconds(20);
 
     private static final Duration LONG_PULL = Duration.ofMinutes(5);
-    private static final Duration BUILD = Duration.ofMinutes(20);
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
 
-    /** The bare system, its packages, the image and its copy, side by side for a while. */
-    private static final long ROOM_NEEDED = 1_200_000_000L;
+    /** The base system, its packages, the image and its cached copy briefly coexist. */
+    private static final long REQUIRED_BYTES = 1_200_000_000L;
 
-    /** The free space below which a full disk counts as the reason why a program ended. */
-    private static final long NOTHING_FREE = 32_000_000L;
+    /** Below this much free space, a failed command is attributed to a full disk. */
+    private static final long DISK_FULL_THRESHOLD = 32_000_000L;
 
     private final DockerCli docker;
     private final CacheFolder cache;
     private final ProgressListener progress;
     private final LocalMachine machine;
-    private final long roomNeeded;
+    private final long requiredBytes;
 
     HostImageBuild(DockerCli docker, CacheFolder cache, ProgressListener progress) {
-        this(docker, cache, progress, ROOM_NEEDED);
+        this(docker, cache, progress, REQUIRED_BYTES);
     }
 
     private HostImageBuild(
-            DockerCli docker, CacheFolder cache, ProgressListener progress, long roomNeeded) {
-        this.roomNeeded = roomNeeded;
+            DockerCli docker, CacheFolder cache, ProgressListener progress, long requiredBytes) {
+        this.requiredBytes = requiredBytes;
         this.docker = docker;
         this.cache = cache;
         this.progress = progress;
         this.machine = LocalMachine.real();
     }
 
-    /** The same with less or more room asked for before it begins. */
+    /** Returns a copy with a different free-space requirement. */
     HostImageBuild needing(long bytes) {
         return new HostImageBuild(docker, cache, progress, bytes);
     }
 
-    /** Makes the image and gives it its name, or leaves nothing. */
+    /** Builds and tags the image. Leaves nothing behind on failure. */
     void make(String name) throws Failure, InterruptedException {
-        needRoom();
+        requireFreeSpace();
         Path work = cache.images().resolve("making-" + ProcessHandle.current().pid());
         String ownBase = OWN_BASE + ":" + ProcessHandle.current().pid();
         try {
@@ -72,7 +69,7 @@ final class HostImageBuild {
             }
             build(name, base, mirror, context);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot make the host image")
+            throw Failure.of(Failure.Kind.FAILED, "cannot build the host image")
                     .why("cannot write to " + work + ": " + e.getMessage())
                     .cause(e);
         } finally {
@@ -88,36 +85,42 @@ final class HostImageBuild {
         }
     }
 
-    /** The folders that need room, as far as they are on this machine. */
-    private List<Path> places() throws Failure, InterruptedException {
+    /** Returns the local directories that need free space. */
+    private List<Path> storageDirectories() throws Failure, InterruptedException {
         List<Path> places = new ArrayList<>(List.of(cache.images()));
-        Path docks = Path.of(docker.text("info", "--format", "{{.DockerRootDir}}"));
-        if (Files.isDirectory(docks)) {
-            places.add(docks);
+        Path dockerRoot = Path.of(docker.text("info", "--format", "{{.DockerRootDir}}"));
+        if (Files.isDirectory(dockerRoot)) {
+            places.add(dockerRoot);
         }
         return places;
     }
 
-    private void needRoom() throws Failure, InterruptedException {
-        for (Path place : places()) {
-            long free = free(place);
-            if (free < roomNeeded) {
-                throw Failure.of(Failure.Kind.REFUSED, "too little room to make the host image")
+    private void requireFreeSpace() throws Failure, InterruptedException {
+        for (Path directory : storageDirectories()) {
+            long free = free(directory);
+            if (free < requiredBytes) {
+                throw Failure.of(
+                                Failure.Kind.REFUSED,
+                                "not enough disk space to build the host image")
                         .why(
                                 "%s has %d MB free, %d MB are needed"
-                                        .formatted(place, free / 1_000_000, roomNeeded / 1_000_000))
-                        .help("make room there, or set RAPPEL_CACHE to a folder on another disk");
+                                        .formatted(
+                                                directory,
+                                                free / 1_000_000,
+                                                requiredBytes / 1_000_000))
+                        .help(
+                                "free up space there, or set RAPPEL_CACHE to a directory on another disk");
             }
         }
     }
 
     /**
-     * The free space of a folder; where it cannot be measured it counts as enough, and making the
-     * image finds out.
+     * Returns a directory's free space. If it cannot be measured, assumes there is enough and lets
+     * the build find out.
      */
-    private static long free(Path place) {
+    private static long free(Path directory) {
         try {
-            return Files.getFileStore(place).getUsableSpace();
+            return Files.getFileStore(directory).getUsableSpace();
         } catch (IOException e) {
             return Long.MAX_VALUE;
         }
@@ -127,21 +130,21 @@ final class HostImageBuild {
         if (HostImage.there(docker, DEBIAN)) {
             return DEBIAN;
         }
-        boolean canMake =
+        boolean canBootstrap =
                 machine.root()
                         && (machine.has("debootstrap")
                                 || new LocalAptInstaller(machine, cache, progress).possible());
-        String refusal = pull(canMake ? SHORT_PULL : LONG_PULL);
-        if (refusal.isEmpty()) {
+        String pullError = pull(canBootstrap ? SHORT_PULL : LONG_PULL);
+        if (pullError.isEmpty()) {
             return DEBIAN;
         }
-        if (!canMake) {
-            throw Failure.of(Failure.Kind.REFUSED, "there is no base for the host image")
-                    .why(DEBIAN + " cannot be pulled: " + refusal)
+        if (!canBootstrap) {
+            throw Failure.of(Failure.Kind.REFUSED, "no base image is available for the host image")
+                    .why(DEBIAN + " cannot be pulled: " + pullError)
                     .help(
-                            "docker load an image "
+                            "import "
                                     + DEBIAN
-                                    + ", or run this as root on Debian, where debootstrap makes one");
+                                    + " with docker load, or run as root on Debian to build one with debootstrap");
         }
         if (!machine.has("debootstrap")) {
             new LocalAptInstaller(machine, cache, progress).install(List.of("debootstrap"));
@@ -149,13 +152,13 @@ final class HostImageBuild {
         return ownBase;
     }
 
-    /** Empty when it was pulled, else why not. */
+    /** Pulls the base image. Returns the error, or an empty string on success. */
     private String pull(Duration limit) throws InterruptedException {
-        try (var step = progress.start("host image: looking for " + DEBIAN)) {
+        try (var step = progress.start("host image: pulling " + DEBIAN)) {
             LocalCommand.Result result =
                     docker.command("pull", DEBIAN).within(limit).onLine(step::now).run();
             if (!result.ok()) {
-                step.done("not to be had here");
+                step.done("not available");
                 return String.join(" ", result.lastLines(1));
             }
             step.done();
@@ -167,23 +170,22 @@ final class HostImageBuild {
 
     private void debootstrap(Path root, DebianMirror mirror, Path context, String image)
             throws Failure, InterruptedException {
-        List<String> words =
+        List<String> args =
                 new ArrayList<>(List.of("unshare", "--mount", "debootstrap", "--variant=minbase"));
         if (!mirror.keys().isEmpty()) {
-            words.add("--keyring=" + context.resolve(AptTrustFiles.KEYS));
+            args.add("--keyring=" + context.resolve(AptTrustFiles.KEYS));
         }
-        words.addAll(List.of("bookworm", root.toString()));
+        args.addAll(List.of("bookworm", root.toString()));
         if (!mirror.url().isEmpty()) {
-            words.add(mirror.url());
+            args.add(mirror.url());
         }
-        try (var step = progress.start("host image: making a bare Debian (once)")) {
-            // In a mount namespace of its own: whatever it mounts below the folder goes when it
-            // ends.
+        try (var step = progress.start("host image: bootstrapping a minimal Debian (once)")) {
+            // Use a separate mount namespace so that debootstrap's mounts disappear when it exits.
             check(
-                    proxied(LocalCommand.of(words), mirror)
+                    proxied(LocalCommand.of(args), mirror)
                             .with("PATH", System.getenv("PATH") + ":/usr/sbin:/sbin")
                             .with("LC_ALL", "C.UTF-8")
-                            .within(BUILD)
+                            .within(BUILD_TIMEOUT)
                             .onLine(line -> step.now(line.replaceFirst("^I: ", "")))
                             .run());
             check(
@@ -195,7 +197,7 @@ final class HostImageBuild {
                                     "bash",
                                     root.toString(),
                                     image)
-                            .within(BUILD)
+                            .within(BUILD_TIMEOUT)
                             .run());
             step.done();
         }
@@ -203,7 +205,7 @@ final class HostImageBuild {
 
     private void build(String name, String base, DebianMirror mirror, Path context)
             throws Failure, InterruptedException {
-        List<String> words =
+        List<String> args =
                 new ArrayList<>(
                         List.of(
                                 "build",
@@ -213,17 +215,22 @@ final class HostImageBuild {
                                 "--no-cache",
                                 "--tag",
                                 name));
-        words.addAll(
+        args.addAll(
                 List.of("--build-arg", "BASE=" + base, "--build-arg", "MIRROR=" + mirror.url()));
         for (String proxy : List.of("http_proxy", "https_proxy", "no_proxy")) {
             if (!machine.variable(proxy).isEmpty() || !mirror.proxy().isEmpty()) {
-                // Docker knows these by name and takes the value from the environment.
-                words.addAll(List.of("--build-arg", proxy));
+                // These are predefined build arguments; Docker takes their values from the
+                // environment.
+                args.addAll(List.of("--build-arg", proxy));
             }
         }
-        words.add(context.toString());
+        args.add(context.toString());
         try (var step = progress.start("host image: installing systemd, sshd and tools (once)")) {
-            check(proxied(docker.command(words), mirror).within(BUILD).onLine(step::now).run());
+            check(
+                    proxied(docker.command(args), mirror)
+                            .within(BUILD_TIMEOUT)
+                            .onLine(step::now)
+                            .run());
             step.done();
         }
     }
@@ -235,7 +242,7 @@ final class HostImageBuild {
         return mirror;
     }
 
-    /** The proxy that apt has counts for those, too, that only know the environment's. */
+    /** Passes apt's proxy to tools that only read it from the environment. */
     private static LocalCommand proxied(LocalCommand command, DebianMirror mirror) {
         return mirror.proxy().isEmpty()
                 ? command
@@ -246,24 +253,28 @@ final class HostImageBuild {
         if (result.ok()) {
             return;
         }
-        Failure failure = Failure.of(Failure.Kind.FAILED, "cannot make the host image");
-        if (full(result)) {
+        Failure failure = Failure.of(Failure.Kind.FAILED, "cannot build the host image");
+        if (isDiskFull(result)) {
             throw failure.why("the disk is full")
-                    .help("make room for about a gigabyte; nothing half-made was left");
+                    .help("free up about 1 GB; the partial build was removed");
         }
         throw failure.why(
-                        "`%s` ended with status %d"
+                        "`%s` exited with status %d"
                                 .formatted(result.words().getFirst(), result.status()))
                 .help(
-                        "packages come from the mirror of this machine's apt; RAPPEL_DEBIAN_MIRROR names another one")
+                        "packages come from this machine's apt mirror; set RAPPEL_DEBIAN_MIRROR to use another")
                 .evidence(result.lastLines(15));
     }
 
-    /** debootstrap hides the kernel's word in a log of its own; so it is looked up as well. */
-    private boolean full(LocalCommand.Result result) throws Failure, InterruptedException {
+    /**
+     * Whether the disk is full. Also checks free space, because debootstrap writes the error only
+     * to its own log.
+     */
+    private boolean isDiskFull(LocalCommand.Result result) throws Failure, InterruptedException {
         String all = (result.out() + result.err()).toLowerCase(Locale.ROOT);
         return all.contains("no space left on device")
-                || places().stream().anyMatch(place -> free(place) < NOTHING_FREE);
+                || storageDirectories().stream()
+                        .anyMatch(directory -> free(directory) < DISK_FULL_THRESHOLD);
     }
 
     static void delete(Path folder) throws Failure, InterruptedException {

@@ -6,26 +6,24 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The properties of one host. {@link #standard()} is the host that an operator would hand over;
- * each {@code with…} adds one of the oddities that hosts in the field have.
+ * The configuration of one host. {@link #standard()} is a typical host; each {@code with…} method
+ * adds a quirk found in production.
  *
- * @param user who logs in, with the lab's key; never root (see {@link #rootLogin})
- * @param sudoPassword empty: sudo asks for nothing. Else sudo asks for this password
- * @param rootLogin whether root may log in with the lab's key too
- * @param sshPort where sshd listens
+ * @param user the login user, authenticated by the lab's key; never root (see {@link #rootLogin})
+ * @param sudoPassword the sudo password; empty for passwordless sudo
+ * @param rootLogin whether root may also log in with the lab's key
+ * @param sshPort the port of sshd
  * @param shell the login shell: /bin/bash, /bin/sh or /usr/bin/fish
- * @param chattyBashrc the shell's start-up file prints to standard output, for commands over SSH
- *     too
- * @param germanLocale sessions and sudo speak German: {@code LANG=de_DE.UTF-8} for every login
- * @param noexecTmp nothing in /tmp can be executed
- * @param sudoLecture sudo lectures each time before it asks; it only does so where it asks for a
- *     password at all
- * @param behindJump the host lets nothing in from this machine; only the lab's host {@code jump}
- *     can reach it
- * @param hardened as on a hardened RHEL 8: /bin/sh is bash and writes here-documents to /tmp, which
- *     is full; {@code TMOUT} is set, exported and readonly for every login
- * @param smallDisks file systems of their own with a size, so that one can be filled. They are in
- *     memory: a reboot empties them
+ * @param chattyBashrc whether the shell's startup file prints to standard output, even for SSH
+ *     commands
+ * @param germanLocale whether every login, and sudo, uses {@code LANG=de_DE.UTF-8}
+ * @param noexecTmp whether /tmp is mounted noexec
+ * @param sudoLecture whether sudo prints its lecture before every password prompt
+ * @param behindJump whether the host is reachable only through the lab's {@code jump} host
+ * @param hardened whether to imitate a hardened RHEL 8: /bin/sh is bash and writes here-documents
+ *     to a full /tmp, and {@code TMOUT} is exported and read-only in every login
+ * @param smallDisks size-limited file systems that can be filled; they are in memory, so a reboot
+ *     empties them
  */
 public record HostOptions(
         String user,
@@ -42,10 +40,10 @@ public record HostOptions(
         List<SmallDisk> smallDisks) {
 
     /**
-     * A file system of its own.
+     * A size-limited file system.
      *
-     * @param path where it is mounted, absolute
-     * @param bytes its size
+     * @param path the absolute mount point
+     * @param bytes the size
      */
     public record SmallDisk(String path, long bytes) {}
 
@@ -125,7 +123,7 @@ public record HostOptions(
         return draft.options();
     }
 
-    /** The options while one of them is changed. */
+    /** A mutable copy used by the {@code with…} methods. */
     private static final class Draft {
         private String user;
         private Optional<String> sudoPassword;
@@ -172,7 +170,7 @@ public record HostOptions(
         }
     }
 
-    /** All but the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "HostOptions[user=%s, sudo %s, port %d, shell %s]"

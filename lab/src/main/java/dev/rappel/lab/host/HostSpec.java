@@ -1,13 +1,13 @@
 package dev.rappel.lab.host;
 
 /**
- * One host that a lab shall have.
+ * A host to create in a lab.
  *
- * @param name its host name: letters, digits and dashes, unique in the lab
- * @param options what it shall be like
+ * @param name the host name: letters, digits and dashes, unique within the lab
+ * @param options the host's configuration
  */
 public record HostSpec(String name, HostOptions options) {
-    /** A host like most: see {@link HostOptions#standard()}. */
+    /** Returns a spec with {@link HostOptions#standard()}. */
     public static HostSpec standard(String name) {
         return new HostSpec(name, HostOptions.standard());
     }

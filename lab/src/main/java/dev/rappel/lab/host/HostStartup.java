@@ -10,19 +10,16 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Boots the hosts of a lab; whole, or nothing is left. */
+/** Boots the hosts of a lab, and removes everything again on failure. */
 final class HostStartup {
-    /** A boot takes a second; on a machine that is busy with many, much longer. */
-    private static final Duration BOOT = Duration.ofSeconds(90);
+    /** A boot normally takes a second, but much longer on a busy machine. */
+    private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(90);
 
-    /** The first hosts of a block of addresses are for the machine itself. */
+    /** Lower addresses in the subnet are reserved for this machine. */
     private static final int FIRST_ADDRESS = 10;
 
-    /**
-     * The time after the end of a client in which Docker may still start a container that it had
-     * asked for.
-     */
-    private static final Duration LATECOMERS = Duration.ofSeconds(2);
+    /** How long Docker may still start a container after the requesting client was killed. */
+    private static final Duration CLEANUP_WINDOW = Duration.ofSeconds(2);
 
     private final DockerCli docker;
     private final CacheFolder cache;
@@ -54,38 +51,39 @@ final class HostStartup {
     LabHosts run() throws Failure, InterruptedException {
         String image = HostImage.ready(docker, cache, progress);
         if (LabHosts.labs(docker).contains(lab)) {
-            throw Failure.of(Failure.Kind.REFUSED, "there is a lab named " + lab + " already")
+            throw Failure.of(Failure.Kind.REFUSED, "a lab named " + lab + " already exists")
                     .help("rappel lab down --name " + lab + " removes it; or choose another name");
         }
-        boolean whole = false;
+        boolean succeeded = false;
         try {
-            // From here on the lab's name is ours: Docker gives the network's name out once.
+            // Creating the network claims the lab name, because Docker rejects duplicate network
+            // names.
             LabNetwork network = LabNetwork.make(docker, lab, attempt);
             try (var step = progress.start("booting " + specs.size() + " hosts")) {
                 LabHosts hosts = boot(image, network);
-                whole = true;
+                succeeded = true;
                 step.done();
                 return hosts;
             }
         } finally {
-            if (!whole) {
-                takeBack();
+            if (!succeeded) {
+                cleanUp();
             }
         }
     }
 
     /**
-     * Removes what this attempt made. Docker goes on with what it was asked for when the client
-     * that asked is ended, so things may still appear a moment later.
+     * Removes everything that this attempt created. Docker completes requests even after their
+     * client is killed, so resources may still appear a moment later.
      */
-    private void takeBack() throws Failure, InterruptedException {
-        // An interrupted thread could not run the commands that clean up.
+    private void cleanUp() throws Failure, InterruptedException {
+        // Clear the interrupt flag, or the cleanup commands could not run.
         boolean interrupted = Thread.interrupted();
         try {
             boolean ours = false;
-            long end = System.nanoTime() + LATECOMERS.toNanos();
+            long end = System.nanoTime() + CLEANUP_WINDOW.toNanos();
             do {
-                ours = ours || madeByUs();
+                ours = ours || ownsNetwork();
                 if (ours && LabHosts.labs(docker).contains(lab)) {
                     LabHosts.down(docker, cache, lab, progress);
                 }
@@ -98,7 +96,7 @@ final class HostStartup {
         }
     }
 
-    private boolean madeByUs() throws Failure, InterruptedException {
+    private boolean ownsNetwork() throws Failure, InterruptedException {
         return !docker.lines(
                         "network",
                         "ls",
@@ -109,8 +107,7 @@ final class HostStartup {
     }
 
     private LabHosts boot(String image, LabNetwork network) throws Failure, InterruptedException {
-        // A folder without a lab is what was left when Docker lost it; its keys fit nothing any
-        // more.
+        // Delete any stale directory of a lab that Docker lost; its keys are no longer valid.
         folder.delete();
         folder.make();
         folder.keyPair(folder.key(), "ed25519", "rappel lab " + lab);
@@ -147,18 +144,18 @@ final class HostStartup {
                 p -> {
                     HostContainer.make(p.host(), container(image, network, p, hosts));
                     HostContainer.start(p.host());
-                    p.host().booted(BOOT);
+                    p.host().booted(BOOT_TIMEOUT);
                     if (!p.host().behindJump()) {
                         ready(p.host());
                     }
                 });
-        // Those behind the jump host are reached only once it is there.
+        // Hosts behind the jump host are reachable only once it is up.
         each(hosts.stream().filter(LabHost::behindJump).toList(), HostStartup::ready);
         return new LabHosts(docker, folder, hosts);
     }
 
     private static void ready(LabHost host) throws Failure, InterruptedException {
-        host.sshReady(BOOT);
+        host.sshReady(BOOT_TIMEOUT);
         new HostCleanState(host).note();
     }
 

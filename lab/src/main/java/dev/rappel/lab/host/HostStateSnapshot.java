@@ -19,17 +19,17 @@ import java.util.Map;
 record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot files) {
     static final List<String> SECTIONS = List.of("units", "mounts", "memory", "network", "names");
 
-    /** Looks at the host. */
+    /** Captures the host's current state. */
     static HostStateSnapshot of(LabHost host) throws Failure, InterruptedException {
         return parse(host.must(script("state") + "state; echo @@files; files").out());
     }
 
-    /** The text of one of the scripts that lie beside this class. */
+    /** Reads a script resource from {@code clean/}. */
     static String script(String name) {
         try (InputStream in =
                 HostStateSnapshot.class.getResourceAsStream("clean/" + name + ".sh")) {
             if (in == null) {
-                throw new IllegalStateException("the lab was built without clean/" + name + ".sh");
+                throw new IllegalStateException("missing resource clean/" + name + ".sh");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8) + "\n";
         } catch (IOException e) {
@@ -37,12 +37,12 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
         }
     }
 
-    static HostStateSnapshot parse(String printed) {
-        int files = printed.indexOf("@@files\n");
+    static HostStateSnapshot parse(String output) {
+        int files = output.indexOf("@@files\n");
         Map<String, String> sections = new LinkedHashMap<>();
         String name = "";
         StringBuilder text = new StringBuilder();
-        for (String line : printed.substring(0, files).lines().toList()) {
+        for (String line : output.substring(0, files).lines().toList()) {
             if (line.startsWith("@@")) {
                 sections.put(name, text.toString());
                 text.setLength(0);
@@ -54,21 +54,25 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
         sections.put(name, text.toString());
         return new HostStateSnapshot(
                 sections,
-                FileMetadataSnapshot.parse(printed.substring(files + "@@files\n".length())));
+                FileMetadataSnapshot.parse(output.substring(files + "@@files\n".length())));
     }
 
     String section(String name) {
         return sections.getOrDefault(name, "").stripTrailing();
     }
 
-    /** The differences from a clean host; empty when it is clean. */
+    /** Returns the differences from the clean state; empty if there are none. */
     List<String> unlike(HostStateSnapshot clean) {
         List<String> all = new ArrayList<>();
         for (String section : SECTIONS) {
-            List<String> was = clean.section(section).lines().toList();
-            List<String> is = section(section).lines().toList();
-            is.stream().filter(l -> !was.contains(l)).forEach(l -> all.add(section + ": + " + l));
-            was.stream().filter(l -> !is.contains(l)).forEach(l -> all.add(section + ": - " + l));
+            List<String> before = clean.section(section).lines().toList();
+            List<String> after = section(section).lines().toList();
+            after.stream()
+                    .filter(l -> !before.contains(l))
+                    .forEach(l -> all.add(section + ": + " + l));
+            before.stream()
+                    .filter(l -> !after.contains(l))
+                    .forEach(l -> all.add(section + ": - " + l));
         }
         FileMetadataSnapshot.Difference difference = files.unlike(clean.files);
         if (!difference.none()) {

@@ -11,9 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Holds a lock on a file, against other programs and other threads of this one, until closed. */
+/** A file lock that excludes other processes and threads until closed. */
 final class InterprocessLock implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final FileChannel channel;
 
@@ -24,7 +24,7 @@ final class InterprocessLock implements AutoCloseable {
     /**
      * Waits for the lock.
      *
-     * @throws Failure when another holds it for ten minutes
+     * @throws Failure if it is not acquired within ten minutes
      */
     static InterprocessLock hold(Path file) throws Failure, InterruptedException {
         try {
@@ -33,9 +33,9 @@ final class InterprocessLock implements AutoCloseable {
                     FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             boolean held = false;
             try {
-                long limit = System.nanoTime() + PATIENCE.toNanos();
+                long limit = System.nanoTime() + TIMEOUT.toNanos();
                 while (!held && System.nanoTime() < limit) {
-                    held = held(channel);
+                    held = tryAcquire(channel);
                     if (!held) {
                         TimeUnit.MILLISECONDS.sleep(100);
                     }
@@ -53,16 +53,16 @@ final class InterprocessLock implements AutoCloseable {
                     .why(file + ": " + e.getMessage())
                     .cause(e);
         }
-        throw Failure.of(Failure.Kind.FAILED, "another command of the lab is still working on this")
-                .why("it has held " + file + " for " + PATIENCE.toMinutes() + " minutes");
+        throw Failure.of(Failure.Kind.FAILED, "timed out waiting for another lab command")
+                .why("it has held " + file + " for " + TIMEOUT.toMinutes() + " minutes");
     }
 
-    private static boolean held(FileChannel channel) throws IOException {
+    private static boolean tryAcquire(FileChannel channel) throws IOException {
         try {
             FileLock lock = channel.tryLock();
             return lock != null;
         } catch (OverlappingFileLockException e) {
-            // Another thread of this very program has it.
+            // Another thread of this process holds it.
             return false;
         }
     }
@@ -72,7 +72,7 @@ final class InterprocessLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            // Closing gives the lock up even where it reports an error.
+            // Closing releases the lock even if it reports an error.
             return;
         }
     }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A block of IPv4 addresses.
+ * An IPv4 subnet.
  *
- * @param base its first address, as a number without sign in the low 32 bits
- * @param bits how many leading bits are fixed: 24 leaves 256 addresses
+ * @param base the network address, as an unsigned 32-bit value
+ * @param bits the prefix length
  */
 record Ipv4Subnet(long base, int bits) {
 
-    /** The blocks that a lab may take, in the order in which they are tried. */
+    /** Returns the subnets that a lab may use, in order of preference. */
     static List<Ipv4Subnet> candidates() {
         List<Ipv4Subnet> all = new ArrayList<>();
         for (String prefix : List.of("172.30", "10.213", "192.168")) {
@@ -24,7 +24,7 @@ record Ipv4Subnet(long base, int bits) {
         return all;
     }
 
-    /** Reads {@code 172.30.4.0/24}; an address without a length is a block of one. */
+    /** Parses CIDR notation such as {@code 172.30.4.0/24}. A bare address is a /32. */
     static Optional<Ipv4Subnet> of(String text) {
         String[] halves = text.strip().split("/", 2);
         Optional<Long> address = number(halves[0]);
@@ -42,7 +42,7 @@ record Ipv4Subnet(long base, int bits) {
         return (base & mask) == (other.base & mask);
     }
 
-    /** The address with this number in the block: 1 is the first after the block's own. */
+    /** Returns the address at this offset from the network address. */
     String address(int number) {
         long a = base + number;
         return "%d.%d.%d.%d".formatted(a >> 24 & 255, a >> 16 & 255, a >> 8 & 255, a & 255);

@@ -16,19 +16,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A process of this machine that is connected to hosts of a lab. Once the lab is gone, its
- * addresses are given to the next one, and a client that goes on would talk to that.
+ * A local process connected to a lab's hosts. The next lab reuses the addresses, so a client that
+ * outlives its lab would talk to the new one.
  *
- * @param program the name of the program, without arguments: those may hold passwords
+ * @param program the command name, without arguments, which may contain passwords
  */
 public record LabClientProcess(ProcessHandle process, String program) {
-    /** Enough for a load to read back what it wrote. */
+    /** Long enough for a load client to verify its writes. */
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     /** A process in the output of {@code ss -p}: {@code users:(("java",pid=4711,fd=8))}. */
     private static final Pattern USER = Pattern.compile("\\(\"([^\"]*)\",pid=(\\d+),");
 
-    /** The clients of a lab, without those of other users where this one is not root. */
+    /** Finds the clients of a lab. Other users' processes are visible only to root. */
     public static List<LabClientProcess> of(DockerCli docker, String lab)
             throws Failure, InterruptedException {
         Optional<LabNetwork> network = LabNetwork.of(docker, lab);
@@ -57,15 +57,15 @@ public record LabClientProcess(ProcessHandle process, String program) {
     public boolean isLoad() {
         try {
             String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
-            List<String> words = Arrays.asList(line.split("\0", -1));
-            return Collections.indexOfSubList(words, List.of("lab", "load")) >= 0;
+            List<String> args = Arrays.asList(line.split("\0", -1));
+            return Collections.indexOfSubList(args, List.of("lab", "load")) >= 0;
         } catch (IOException e) {
-            // It has ended meanwhile.
+            // The process has already exited.
             return false;
         }
     }
 
-    /** Asks it to end, and ends it when it has not after 20 s. */
+    /** Sends SIGTERM, then SIGKILL after 20 s. */
     public void end() throws InterruptedException {
         process.destroy();
         long limit = System.nanoTime() + GRACE.toNanos();

@@ -13,18 +13,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The dockerd that the lab itself started, on a machine without systemd. All it stores is in the
- * cache; its process and what it added to the machine outside the cache are remembered there, so
- * that the last lab takes it along.
+ * A dockerd started by the lab on a machine without systemd. Its data is in the cache, along with
+ * its PID and a list of what it created elsewhere, so that removing the last lab can clean up.
  */
 final class LabDockerDaemon {
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     /**
-     * The paths that dockerd makes outside its own folder, to be removed again where they were not
-     * there before.
+     * Paths that dockerd creates outside its data directory. They are removed unless they existed
+     * before.
      */
-    private static final List<Path> TRACES =
+    private static final List<Path> CREATED_PATHS =
             List.of(
                     Path.of("/etc/docker"),
                     Path.of("/opt/containerd"),
@@ -33,31 +32,31 @@ final class LabDockerDaemon {
                     Path.of("/sys/class/net/docker0"));
 
     private final LocalMachine machine;
-    private final Path folder;
-    private final Path memory;
+    private final Path directory;
+    private final Path stateFile;
 
     LabDockerDaemon(LocalMachine machine, CacheFolder cache) {
         this.machine = machine;
-        this.folder = cache.root().resolve("docker");
-        this.memory = cache.root().resolve("docker.started");
+        this.directory = cache.root().resolve("docker");
+        this.stateFile = cache.root().resolve("docker.started");
     }
 
     Path log() {
-        return folder.resolve("dockerd.log");
+        return directory.resolve("dockerd.log");
     }
 
-    /** Starts it detached: it outlives this program. */
+    /** Starts dockerd detached, so that it outlives this process. */
     void start() throws Failure, InterruptedException {
         try {
-            Files.createDirectories(folder);
-            List<String> made =
+            Files.createDirectories(directory);
+            List<String> created =
                     new ArrayList<>(
-                            TRACES.stream()
+                            CREATED_PATHS.stream()
                                     .filter(p -> !Files.exists(p))
                                     .map(Path::toString)
                                     .toList());
-            made.addAll(DockerFirewallCleanup.beforeDocker(machine).stream().toList());
-            Path pidFile = folder.resolve("dockerd.pid");
+            created.addAll(DockerFirewallCleanup.beforeDocker(machine).stream().toList());
+            Path pidFile = directory.resolve("dockerd.pid");
             Files.deleteIfExists(pidFile);
             machine.run(
                             List.of(
@@ -67,7 +66,7 @@ final class LabDockerDaemon {
                                             + " --data-root \"$1/data\" --pidfile \"$1/dockerd.pid\""
                                             + " </dev/null >\"$1/dockerd.log\" 2>&1",
                                     "sh",
-                                    folder.toString()),
+                                    directory.toString()),
                             GRACE)
                     .ok();
             long limit = System.nanoTime() + GRACE.toNanos();
@@ -79,12 +78,12 @@ final class LabDockerDaemon {
             }
             long pid = Long.parseLong(Files.readString(pidFile).strip());
             List<String> lines = new ArrayList<>();
-            lines.add(pid + " " + born(pid).map(Instant::toEpochMilli).orElse(0L));
-            lines.addAll(made);
-            Files.write(memory, lines);
+            lines.add(pid + " " + startTime(pid).map(Instant::toEpochMilli).orElse(0L));
+            lines.addAll(created);
+            Files.write(stateFile, lines);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot start dockerd")
-                    .why("cannot write to " + folder + ": " + e.getMessage())
+                    .why("cannot write to " + directory + ": " + e.getMessage())
                     .cause(e);
         }
     }
@@ -94,14 +93,15 @@ final class LabDockerDaemon {
     }
 
     /**
-     * Ends it if it is ours and still the same process, and removes its traces outside the cache.
+     * Stops dockerd if it is still the process that the lab started, and removes what it created
+     * outside the cache.
      */
     void stop() throws Failure, InterruptedException {
-        if (!Files.exists(memory)) {
+        if (!Files.exists(stateFile)) {
             return;
         }
         try {
-            List<String> lines = Files.readAllLines(memory);
+            List<String> lines = Files.readAllLines(stateFile);
             Optional<ProcessHandle> process = process();
             if (process.isPresent()) {
                 ProcessHandle daemon = process.get();
@@ -111,50 +111,50 @@ final class LabDockerDaemon {
                     TimeUnit.MILLISECONDS.sleep(50);
                 }
                 if (daemon.isAlive()) {
-                    throw Failure.of(Failure.Kind.STUCK, "dockerd does not end")
-                            .why("process " + daemon.pid() + " was asked to, and runs on")
+                    throw Failure.of(Failure.Kind.STUCK, "dockerd did not stop")
+                            .why("process " + daemon.pid() + " is still running after SIGTERM")
                             .help("kill -9 " + daemon.pid());
                 }
-                for (String trace : lines.subList(1, lines.size())) {
-                    remove(trace);
+                for (String leftover : lines.subList(1, lines.size())) {
+                    remove(leftover);
                 }
             }
-            Files.deleteIfExists(memory);
+            Files.deleteIfExists(stateFile);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.STUCK, "cannot stop the Docker that the lab started")
                     .why(String.valueOf(e.getMessage()))
-                    .help("read " + memory)
+                    .help("see " + stateFile)
                     .cause(e);
         }
     }
 
-    private void remove(String trace) throws Failure, InterruptedException {
-        if (DockerFirewallCleanup.isTrace(trace)) {
-            DockerFirewallCleanup.withoutDocker(machine, trace);
+    private void remove(String leftover) throws Failure, InterruptedException {
+        if (DockerFirewallCleanup.isTrace(leftover)) {
+            DockerFirewallCleanup.withoutDocker(machine, leftover);
             return;
         }
-        if (!TRACES.contains(Path.of(trace)) || !Files.exists(Path.of(trace))) {
+        if (!CREATED_PATHS.contains(Path.of(leftover)) || !Files.exists(Path.of(leftover))) {
             return;
         }
         List<String> words =
-                trace.startsWith("/sys/class/net/")
+                leftover.startsWith("/sys/class/net/")
                         ? List.of("ip", "link", "delete", "docker0")
-                        : List.of("rm", "-rf", "--one-file-system", trace);
+                        : List.of("rm", "-rf", "--one-file-system", leftover);
         machine.run(words, GRACE).ok();
     }
 
     private Optional<ProcessHandle> process() {
         try {
-            if (!Files.exists(memory)) {
+            if (!Files.exists(stateFile)) {
                 return Optional.empty();
             }
-            String[] words = Files.readAllLines(memory).getFirst().split(" ", 2);
+            String[] words = Files.readAllLines(stateFile).getFirst().split(" ", 2);
             long pid = Long.parseLong(words[0]);
             long start = Long.parseLong(words[1]);
-            // A process id alone could long be somebody else's.
-            // The kernel counts from boot: what it is by the clock moves a little when the clock is
-            // set.
-            return born(pid)
+            // PIDs are reused, so compare the start time too. It is measured from boot and shifts
+            // slightly when
+            // the clock is set.
+            return startTime(pid)
                     .filter(at -> Math.abs(at.toEpochMilli() - start) <= 2000)
                     .flatMap(at -> ProcessHandle.of(pid));
         } catch (IOException | NumberFormatException e) {
@@ -162,7 +162,7 @@ final class LabDockerDaemon {
         }
     }
 
-    private static Optional<Instant> born(long pid) {
+    private static Optional<Instant> startTime(long pid) {
         return ProcessHandle.of(pid)
                 .filter(ProcessHandle::isAlive)
                 .flatMap(handle -> handle.info().startInstant());

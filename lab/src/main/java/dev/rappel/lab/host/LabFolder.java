@@ -12,11 +12,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * The folder of one lab in the cache: its key pair, what {@code ssh} needs to know, and what each
- * host was made of.
+ * A lab's directory in the cache, holding its key pair, SSH client configuration and each host's
+ * first-boot files.
  *
  * @param lab the lab's name
- * @param path the folder
+ * @param path the directory
  */
 public record LabFolder(String lab, Path path) {
     static LabFolder of(CacheFolder cache, String lab) {
@@ -24,7 +24,7 @@ public record LabFolder(String lab, Path path) {
     }
 
     /**
-     * The private key that logs in to every host; its public half is beside it, with {@code .pub}.
+     * Returns the private key for all hosts. The public key has the same path plus {@code .pub}.
      */
     public Path key() {
         return path.resolve("id_ed25519");
@@ -34,17 +34,20 @@ public record LabFolder(String lab, Path path) {
         return path.resolve("known_hosts");
     }
 
-    /** Works as {@code ssh -F FILE HOST}: every host of the lab, host keys checked. */
+    /**
+     * Returns the config for {@code ssh -F FILE HOST}, which covers every host and verifies host
+     * keys.
+     */
     public Path sshConfig() {
         return path.resolve("ssh_config");
     }
 
-    /** The files for one host's first boot. */
+    /** Returns the directory of a host's first-boot files. */
     Path seed(String host) {
         return path.resolve("hosts").resolve(host);
     }
 
-    /** The clean state of one host. */
+    /** Returns the base path of a host's recorded clean state. */
     Path clean(String host) {
         return path.resolve("clean").resolve(host);
     }
@@ -52,14 +55,14 @@ public record LabFolder(String lab, Path path) {
     void make() throws Failure {
         try {
             Files.createDirectories(path);
-            // The key lets anybody in who can read it.
+            // The directory holds the private key to all hosts.
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
             throw unwritable(e);
         }
     }
 
-    /** Makes an ed25519 key pair with ssh-keygen, unless it is there. */
+    /** Generates a key pair with ssh-keygen unless it already exists. */
     Path keyPair(Path file, String type, String comment) throws Failure, InterruptedException {
         if (!Files.exists(file)) {
             try {
@@ -89,12 +92,12 @@ public record LabFolder(String lab, Path path) {
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read a file of lab " + lab)
                     .why(file + ": " + e.getMessage())
-                    .help("rappel lab down --name " + lab + " and up again makes it anew")
+                    .help("rappel lab down --name " + lab + ", then up, recreates it")
                     .cause(e);
         }
     }
 
-    /** Puts a file there whole or not at all, readable by this user only. */
+    /** Writes a file atomically, readable only by its owner. */
     void write(Path file, String text) throws Failure {
         write(file, text.getBytes(StandardCharsets.UTF_8));
     }
@@ -129,7 +132,7 @@ public record LabFolder(String lab, Path path) {
     }
 
     private Failure unwritable(IOException e) {
-        return Failure.of(Failure.Kind.FAILED, "cannot write to the folder of lab " + lab)
+        return Failure.of(Failure.Kind.FAILED, "cannot write to the directory of lab " + lab)
                 .why(path + ": " + e.getMessage())
                 .cause(e);
     }

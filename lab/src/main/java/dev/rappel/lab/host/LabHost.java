@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One host of a lab that is up. What the lab itself does to it goes through Docker, so it works
- * when the network or sshd is what is broken; what a test does should go over SSH.
+ * A running lab host. The lab controls it through Docker, which works even when its network or sshd
+ * is broken; tests should use SSH.
  */
 public final class LabHost {
-    private static final Duration EXEC = Duration.ofSeconds(60);
+    private static final Duration EXEC_TIMEOUT = Duration.ofSeconds(60);
 
     private final DockerCli docker;
     private final LabFolder folder;
@@ -50,7 +50,7 @@ public final class LabHost {
         return name;
     }
 
-    /** Its IPv4 address in the lab's network; the same for as long as the lab is up. */
+    /** Returns the host's IPv4 address, which is stable for the lifetime of the lab. */
     public String address() {
         return address;
     }
@@ -60,7 +60,7 @@ public final class LabHost {
         return port;
     }
 
-    /** The user that logs in. */
+    /** Returns the login user. */
     public String user() {
         return user;
     }
@@ -70,12 +70,14 @@ public final class LabHost {
         return behindJump;
     }
 
-    /** The container's name: {@code docker exec -it NAME bash} is a root shell on the host. */
+    /**
+     * Returns the container name. {@code docker exec -it NAME bash} opens a root shell on the host.
+     */
     public String container() {
         return containerFor(folder.lab(), name);
     }
 
-    /** The folder of the lab that this host belongs to. */
+    /** Returns the directory of this host's lab. */
     public LabFolder folder() {
         return folder;
     }
@@ -85,27 +87,30 @@ public final class LabHost {
     }
 
     /**
-     * Runs a script as root with {@code sh}, through Docker; arguments are $1, $2, … and standard
-     * input is empty. Within a minute.
+     * Runs an {@code sh} script as root through Docker, with arguments $1, $2, …, empty standard
+     * input and a one-minute timeout.
      */
     public LocalCommand.Result exec(String script, String... args)
             throws Failure, InterruptedException {
-        return script(script, args).within(EXEC).run();
+        return script(script, args).within(EXEC_TIMEOUT).run();
     }
 
-    /** The same, not yet run: for a deadline, input or progress of one's own. */
+    /**
+     * Builds the command for {@link #exec} without running it, so that the caller can set a
+     * timeout, input or listener.
+     */
     public LocalCommand script(String script, String... args) {
         List<String> words =
                 new ArrayList<>(List.of("exec", "-i", container(), "sh", "-c", script, "sh"));
         words.addAll(Arrays.asList(args));
-        return docker.command(words).within(EXEC);
+        return docker.command(words).within(EXEC_TIMEOUT);
     }
 
-    /** Runs a script as root that must end well. */
+    /** Runs a script as root and requires it to succeed. */
     LocalCommand.Result must(String script, String... args) throws Failure, InterruptedException {
         LocalCommand.Result result = exec(script, args);
         if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "a step on host " + name + " failed")
+            throw Failure.of(Failure.Kind.FAILED, "a command on host " + name + " failed")
                     .why("exit status " + result.status())
                     .evidence(result.lastLines(15));
         }
@@ -113,8 +118,8 @@ public final class LabHost {
     }
 
     /**
-     * Runs a command line over SSH as the host's user, the way a person would: {@code ssh -F … host
-     * 'command'}. Not yet run; the login shell of the user reads the line.
+     * Builds {@code ssh -F … host 'command'} for the login user without running it. The user's
+     * login shell interprets the command line.
      */
     public LocalCommand ssh(String commandLine) {
         return LocalCommand.of(
@@ -125,7 +130,7 @@ public final class LabHost {
                         "BatchMode=yes",
                         name,
                         commandLine)
-                .within(EXEC);
+                .within(EXEC_TIMEOUT);
     }
 
     private static final String PUT =
@@ -141,7 +146,7 @@ public final class LabHost {
             """;
 
     /**
-     * Puts a file of this machine onto the host, whole or not at all. Missing folders are made.
+     * Copies a local file to the host atomically, creating missing directories.
      *
      * @param mode as for chmod: "0755"
      * @param owner as for chown: "root:root"
@@ -152,7 +157,7 @@ public final class LabHost {
         check(remote, put.within(Duration.ofMinutes(2)).run());
     }
 
-    /** The same with the file's text, as UTF-8. */
+    /** Like {@link #put}, but writes a string as UTF-8. */
     public void putText(String text, String remote, String mode, String owner)
             throws Failure, InterruptedException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -161,7 +166,7 @@ public final class LabHost {
 
     private void check(String remote, LocalCommand.Result result) throws Failure {
         if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot put " + remote + " on host " + name)
+            throw Failure.of(Failure.Kind.FAILED, "cannot write " + remote + " on host " + name)
                     .why(String.join(" ", result.lastLines(1)));
         }
     }
@@ -169,7 +174,7 @@ public final class LabHost {
     /**
      * Waits until the host has booted and its user can log in over SSH with the lab's key.
      *
-     * @throws Failure when that takes longer than {@code limit}, with what the host says about it
+     * @throws Failure with the host's logs if this takes longer than {@code limit}
      */
     public void sshReady(Duration limit) throws Failure, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
@@ -193,28 +198,27 @@ public final class LabHost {
             }
             TimeUnit.MILLISECONDS.sleep(80);
         } while (System.nanoTime() < end);
-        throw Failure.of(Failure.Kind.UNREACHABLE, "host " + name + " lets nobody in over SSH")
+        throw Failure.of(Failure.Kind.UNREACHABLE, "host " + name + " does not accept SSH logins")
                 .why(String.join(" ", last.lastLines(1)) + " (for " + limit.toSeconds() + " s)")
                 .help("docker logs " + container() + "; docker exec -it " + container() + " bash")
                 .evidence(evidence());
     }
 
-    /** Waits until systemd has nothing left to start. */
+    /** Waits until systemd has finished booting. */
     void booted(Duration limit) throws Failure, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         String state;
         do {
-            // "degraded" is a host as well: one unit failed, and the login will tell whether it
-            // matters.
+            // Accept "degraded": a unit failed, and the SSH check will show whether that matters.
             state = exec("systemctl is-system-running").out().strip();
             if (state.equals("running") || state.equals("degraded")) {
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(50);
         } while (System.nanoTime() < end);
-        throw Failure.of(Failure.Kind.FAILED, "host " + name + " does not finish its boot")
+        throw Failure.of(Failure.Kind.FAILED, "host " + name + " did not finish booting")
                 .why(
-                        "systemd says "
+                        "systemd reports "
                                 + (state.isEmpty() ? "nothing" : state)
                                 + " after "
                                 + limit.toSeconds()
@@ -224,11 +228,11 @@ public final class LabHost {
     }
 
     /**
-     * The way in which a host got back to its clean state.
+     * The result of resetting a host.
      *
-     * @param booted false: in place, well under a second or two. True: it was made anew, with the
-     *     same address and host keys
-     * @param because what could not be rolled back in place; empty where all could
+     * @param booted true if the host was recreated with the same address and host keys; false if it
+     *     was restored in place, which takes a second or two at most
+     * @param because the changes that could not be rolled back in place; empty if there were none
      */
     public record Reset(boolean booted, List<String> because) {
         public Reset {
@@ -237,9 +241,9 @@ public final class LabHost {
     }
 
     /**
-     * Puts the host back to how it was when the lab had booted: faults undone, units that were not
-     * there stopped and gone, users' processes ended, added files removed and changed ones
-     * restored, journal empty. Compared afterwards; a host that is not clean then is made anew.
+     * Resets the host to its state after boot: undoes faults, stops and removes added units, kills
+     * user processes, removes added files, restores changed ones and clears the journal. Recreates
+     * the host if it still differs afterwards.
      */
     public Reset reset() throws Failure, InterruptedException {
         return new HostCleanState(this).bringBack();

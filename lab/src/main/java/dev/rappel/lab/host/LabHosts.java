@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The hosts of one lab, side by side in a network of their own. What is up is what Docker says is
- * up: everything carries a label with the lab's name.
+ * The hosts of one lab, on their own network. Docker is the source of truth: every resource is
+ * labelled with the lab's name.
  */
 public final class LabHosts {
-    /** The name of the host in front of those that are behind a jump host. */
+    /** The name of the jump host. */
     public static final String JUMP = "jump";
 
     private final DockerCli docker;
@@ -28,7 +28,7 @@ public final class LabHosts {
         this.all = List.copyOf(all);
     }
 
-    /** Boots hosts with the Docker of this machine and the cache of this user. */
+    /** Boots hosts using the local Docker and the current user's cache. */
     public static LabHosts up(String lab, List<HostSpec> specs, ProgressListener progress)
             throws Failure, InterruptedException {
         HostSpecCheck.checkLab(lab);
@@ -38,10 +38,10 @@ public final class LabHosts {
     }
 
     /**
-     * Boots hosts side by side, and returns when each lets its user in over SSH.
+     * Boots hosts in parallel and returns when all accept SSH logins. Everything created is removed
+     * again on failure or interruption.
      *
-     * @throws Failure when there is a lab of that name already, or a host does not come up; all
-     *     that was made has been removed then, as it is when the thread is interrupted
+     * @throws Failure if a lab with this name already exists or a host does not start
      */
     public static LabHosts up(
             DockerCli docker,
@@ -55,7 +55,7 @@ public final class LabHosts {
         return new HostStartup(docker, cache, lab, specs, progress).run();
     }
 
-    /** A lab that is up, or what there is of it; empty when nothing is. */
+    /** Returns the existing hosts of a lab, even a partial one; empty if there are none. */
     public static Optional<LabHosts> of(DockerCli docker, CacheFolder cache, String lab)
             throws Failure, InterruptedException {
         LabFolder folder = LabFolder.of(cache, lab);
@@ -90,7 +90,7 @@ public final class LabHosts {
                                 Boolean.parseBoolean(words[4])));
             }
         }
-        // Addresses were given out in the order in which the hosts were named.
+        // Addresses were assigned in the order of the specs.
         hosts.sort(
                 Comparator.comparing(
                         h -> Ipv4Subnet.of(h.address()).map(Ipv4Subnet::base).orElse(0L)));
@@ -101,7 +101,7 @@ public final class LabHosts {
         return " {{index .Config.Labels \"" + name + "\"}}";
     }
 
-    /** The names of all labs of which anything is left in Docker, sorted. */
+    /** Returns the sorted names of all labs that have containers or networks in Docker. */
     public static List<String> labs(DockerCli docker) throws Failure, InterruptedException {
         TreeSet<String> names = new TreeSet<>();
         String label = "{{.Label \"" + DockerLabels.LAB + "\"}}";
@@ -120,10 +120,9 @@ public final class LabHosts {
     }
 
     /**
-     * Removes all of a lab: containers, network, folder; whole or half-made. There being none is
-     * fine.
+     * Removes a lab's containers, network and directory, as far as they exist.
      *
-     * @return how many hosts were removed
+     * @return the number of hosts removed
      */
     public static int down(
             DockerCli docker, CacheFolder cache, String lab, ProgressListener progress)
@@ -151,17 +150,17 @@ public final class LabHosts {
         List<String> words = new ArrayList<>(command);
         words.addAll(what);
         LocalCommand.Result result = docker.command(words).run();
-        // Somebody else may have removed it in between, which is as good.
+        // Another process may have removed it concurrently, which is fine.
         if (!result.ok()
                 && !result.err().contains("No such")
                 && !result.err().contains("not found")) {
-            throw Failure.of(Failure.Kind.STUCK, "cannot remove all of the lab")
+            throw Failure.of(Failure.Kind.STUCK, "cannot remove the lab completely")
                     .why(String.join(" ", result.lastLines(1)))
-                    .help("once that is fixed, rappel lab down again removes the rest");
+                    .help("fix the cause, then run rappel lab down again");
         }
     }
 
-    /** All hosts in the order in which they were asked for; a jump host comes first. */
+    /** Returns all hosts in spec order, with the jump host first. */
     public List<LabHost> all() {
         return all;
     }
@@ -171,7 +170,6 @@ public final class LabHosts {
         return all.stream().filter(h -> !h.name().equals(JUMP)).toList();
     }
 
-    /** The host of that name. */
     public LabHost host(String name) throws Failure {
         return all.stream()
                 .filter(h -> h.name().equals(name))
@@ -181,7 +179,7 @@ public final class LabHosts {
                                         Failure.Kind.USAGE,
                                         "lab %s has no host %s".formatted(folder.lab(), name))
                                 .help(
-                                        "it has "
+                                        "hosts: "
                                                 + String.join(
                                                         ", ",
                                                         all.stream().map(LabHost::name).toList())));

@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The bridge network of one lab. Its block of addresses gives way to what is there already:
- * Docker's other networks, and this machine's own addresses and routes.
+ * A lab's bridge network. Its subnet avoids other Docker networks and this machine's addresses and
+ * routes.
  *
- * @param name as Docker knows it
- * @param subnet the block; the first address is this machine's end of the bridge
+ * @param name the Docker network name
+ * @param subnet the subnet, whose first address is the gateway on this machine
  */
 record LabNetwork(String name, Ipv4Subnet subnet) {
 
-    /** The number of tries after a free block of addresses was taken a moment later. */
-    private static final int TRIES = 20;
+    /** The maximum number of attempts when free subnets keep being taken concurrently. */
+    private static final int MAX_ATTEMPTS = 20;
 
     static String nameFor(String lab) {
         return "rappel-" + lab;
@@ -33,9 +33,9 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
     }
 
     /**
-     * Makes the network of a lab.
+     * Creates a lab's network.
      *
-     * @param attempt as in {@link DockerLabels#ATTEMPT}
+     * @param attempt see {@link DockerLabels#ATTEMPT}
      */
     static LabNetwork make(DockerCli docker, String lab, String attempt)
             throws Failure, InterruptedException {
@@ -46,7 +46,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
             if (taken.stream().anyMatch(candidate::overlaps)) {
                 continue;
             }
-            if (tries++ == TRIES) {
+            if (tries++ == MAX_ATTEMPTS) {
                 break;
             }
             LocalCommand.Result result = create(docker, lab, attempt, candidate);
@@ -55,7 +55,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
             }
             last = String.join(" ", result.lastLines(1));
             if (last.contains("already exists")) {
-                throw Failure.of(Failure.Kind.REFUSED, "there is a lab named " + lab + " already")
+                throw Failure.of(Failure.Kind.REFUSED, "a lab named " + lab + " already exists")
                         .why(last)
                         .help("rappel lab down --name " + lab + " removes it");
             }
@@ -63,11 +63,11 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
                 break;
             }
         }
-        throw Failure.of(Failure.Kind.FAILED, "cannot make a network for the lab")
-                .why(last.isEmpty() ? "every block of addresses that it may use is taken" : last);
+        throw Failure.of(Failure.Kind.FAILED, "cannot create a network for the lab")
+                .why(last.isEmpty() ? "all candidate subnets are in use" : last);
     }
 
-    /** The network of a lab that is up, or half-made. */
+    /** Returns the network of a lab, if it exists. */
     static Optional<LabNetwork> of(DockerCli docker, String lab)
             throws Failure, InterruptedException {
         LocalCommand.Result result =
@@ -103,7 +103,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
                 .run();
     }
 
-    /** The blocks that are taken: Docker's, and the addresses and routes of this machine. */
+    /** Returns the subnets in use by Docker networks and by this machine's addresses and routes. */
     static List<Ipv4Subnet> taken(DockerCli docker) throws Failure, InterruptedException {
         List<Ipv4Subnet> all = new ArrayList<>();
         List<String> inspect =
@@ -114,8 +114,8 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
                                 "--format",
                                 "{{range .IPAM.Config}}{{.Subnet}}\n{{end}}"));
         inspect.addAll(docker.lines("network", "ls", "-q"));
-        // A network may vanish between the two commands; what is printed of the others still
-        // counts.
+        // A network may disappear between the two commands; the output for the others is still
+        // valid.
         docker.command(inspect)
                 .run()
                 .out()
@@ -143,8 +143,8 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
     }
 
     /**
-     * Reads Linux's table: destination in column 2 and mask in column 8, both in hexadecimal with
-     * the lowest byte first. The default route forbids nothing.
+     * Parses the Linux routing table: the destination is in column 2 and the mask in column 8, both
+     * little-endian hexadecimal. Ignores the default route.
      */
     static List<Ipv4Subnet> routes(Path table) {
         try {
@@ -153,16 +153,18 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
                     .map(line -> line.strip().split("\\s+"))
                     .filter(columns -> columns.length > 7)
                     .map(columns ->
-                            new Ipv4Subnet(turned(columns[1]), Long.bitCount(turned(columns[7]))))
+                            new Ipv4Subnet(
+                                    parseLittleEndian(columns[1]),
+                                    Long.bitCount(parseLittleEndian(columns[7]))))
                     .filter(subnet -> subnet.bits() > 0)
                     .toList();
         } catch (IOException e) {
-            // Not Linux: Docker then runs in a machine of its own, whose routes we do not see.
+            // Not Linux: Docker runs in a VM whose routes are not visible.
             return List.of();
         }
     }
 
-    private static long turned(String hexadecimal) {
+    private static long parseLittleEndian(String hexadecimal) {
         return Integer.toUnsignedLong(
                 Integer.reverseBytes(Integer.parseUnsignedInt(hexadecimal, 16)));
     }

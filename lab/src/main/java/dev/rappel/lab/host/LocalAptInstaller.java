@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Installs what the lab needs of Debian's packages on this machine, where that is allowed. */
+/** Installs the Debian packages that the lab needs on this machine, if permitted. */
 final class LocalAptInstaller {
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final LocalMachine machine;
     private final CacheFolder cache;
@@ -36,8 +36,8 @@ final class LocalAptInstaller {
     }
 
     /**
-     * Installs packages. What apt-get prints goes to {@code apt.log} in the cache; its last lines
-     * are a failure's evidence.
+     * Installs packages. The output of apt-get goes to {@code apt.log} in the cache, and its last
+     * lines are attached to any failure.
      */
     void install(List<String> packages) throws Failure, InterruptedException {
         try (var step = progress.start("installing " + String.join(", ", packages))) {
@@ -50,32 +50,35 @@ final class LocalAptInstaller {
         }
     }
 
-    private void run(List<String> words, List<String> packages, ProgressListener.Step step)
+    private void run(List<String> args, List<String> packages, ProgressListener.Step step)
             throws Failure, InterruptedException {
         List<String> all = new ArrayList<>(List.of("apt-get", "-q"));
-        // Another apt-get at work (an unattended upgrade, say) is waited for.
+        // Wait for any concurrent apt-get, such as an unattended upgrade.
         all.addAll(List.of("-o", "DPkg::Lock::Timeout=120"));
-        all.addAll(words);
+        all.addAll(args);
         LocalCommand command =
                 LocalCommand.of(all)
                         .with("DEBIAN_FRONTEND", "noninteractive")
                         .with("LC_ALL", "C.UTF-8")
-                        .within(LIMIT)
+                        .within(TIMEOUT)
                         .onLine(step::now);
         LocalCommand.Result result = machine.run(all, command);
         Path log = cache.root().resolve("apt.log");
-        keep(log, result);
+        appendToLog(log, result);
         if (!result.ok()) {
             throw Failure.of(
                             Failure.Kind.FAILED,
                             "cannot install " + String.join(", ", packages) + " with apt-get")
-                    .why("apt-get " + words.getFirst() + " ended with status " + result.status())
-                    .help("all it printed is in " + log + "; installed by hand it is found as well")
+                    .why("apt-get " + args.getFirst() + " exited with status " + result.status())
+                    .help(
+                            "the full output is in "
+                                    + log
+                                    + "; you can also install the packages manually")
                     .evidence(result.lastLines(10));
         }
     }
 
-    private static void keep(Path log, LocalCommand.Result result) {
+    private static void appendToLog(Path log, LocalCommand.Result result) {
         try {
             Files.createDirectories(log.getParent());
             Files.writeString(

@@ -11,13 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The parts of this machine that the set-up of Docker reads and changes. Scripted in tests. */
+/** The operations that Docker setup performs on the local machine. Faked in tests. */
 interface LocalMachine {
     String variable(String name);
 
     boolean root();
 
-    /** The identifiers of the distribution and of what it descends from: "ubuntu", "debian". */
+    /** Returns the IDs of the distribution and its ancestors, such as "ubuntu", "debian". */
     List<String> distribution();
 
     boolean has(String program);
@@ -25,13 +25,16 @@ interface LocalMachine {
     /** The name of process 1. */
     String init();
 
-    /** Runs a command; its words are said once more, because a command does not tell them. */
-    LocalCommand.Result run(List<String> words, LocalCommand command)
+    /**
+     * Runs a command. The arguments are passed separately because {@link LocalCommand} does not
+     * expose them.
+     */
+    LocalCommand.Result run(List<String> args, LocalCommand command)
             throws Failure, InterruptedException;
 
-    default LocalCommand.Result run(List<String> words, Duration limit)
+    default LocalCommand.Result run(List<String> args, Duration limit)
             throws Failure, InterruptedException {
-        return run(words, LocalCommand.of(words).within(limit));
+        return run(args, LocalCommand.of(args).within(limit));
     }
 
     static LocalMachine real() {
@@ -48,17 +51,17 @@ interface LocalMachine {
 
             @Override
             public List<String> distribution() {
-                return words(Path.of("/etc/os-release"));
+                return distributionIds(Path.of("/etc/os-release"));
             }
 
             @Override
             public boolean has(String program) {
                 Map<String, String> environment = System.getenv();
-                // Debian keeps daemons where an ordinary user's PATH does not look.
+                // Debian installs daemons in directories that are not on a regular user's PATH.
                 String path = environment.getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
                 return Arrays.stream(path.split(File.pathSeparator, -1))
-                        .filter(folder -> !folder.isEmpty())
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+                        .filter(directory -> !directory.isEmpty())
+                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
             }
 
             @Override
@@ -71,15 +74,15 @@ interface LocalMachine {
             }
 
             @Override
-            public LocalCommand.Result run(List<String> words, LocalCommand command)
+            public LocalCommand.Result run(List<String> args, LocalCommand command)
                     throws Failure, InterruptedException {
                 return command.run();
             }
         };
     }
 
-    /** The words of ID and ID_LIKE in an os-release file; none where it cannot be read. */
-    private static List<String> words(Path osRelease) {
+    /** Returns the ID and ID_LIKE values of an os-release file; empty if it is unreadable. */
+    private static List<String> distributionIds(Path osRelease) {
         try {
             return Files.readAllLines(osRelease).stream()
                     .filter(line -> line.startsWith("ID=") || line.startsWith("ID_LIKE="))

@@ -3,14 +3,14 @@ package dev.rappel.lab.host;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The texts of {@code known_hosts} and {@code ssh_config} for the hosts of a lab. */
+/** Generates {@code known_hosts} and {@code ssh_config} for a lab's hosts. */
 final class SshClientFiles {
     private SshClientFiles() {}
 
     /**
-     * One line for a host's key, known by name and by address.
+     * Returns a known_hosts line that matches the host by name and by address.
      *
-     * @param publicKey as in a .pub file: type, key and perhaps a comment
+     * @param publicKey the content of a public key file: type, key and optional comment
      */
     static String knownHost(String name, String address, int port, String publicKey) {
         String[] words = publicKey.strip().split(" ", 3);
@@ -25,7 +25,7 @@ final class SshClientFiles {
         StringBuilder s = new StringBuilder();
         s.append("# Lab ").append(folder.lab()).append(". Use it with: ssh -F THIS-FILE HOST\n");
         for (LabHost host : hosts) {
-            // An inventory names the address, and that way must lead through the jump host too.
+            // Inventories use the address, which must also be routed through the jump host.
             s.append("\nHost ").append(host.name()).append(' ').append(host.address());
             s.append('\n');
             s.append("    HostName ").append(host.address()).append('\n');
@@ -37,7 +37,7 @@ final class SshClientFiles {
         }
         s.append("\nHost *\n");
         s.append("    IdentityFile ").append(path(folder.key())).append('\n');
-        // An agent full of other keys must not use up the server's patience.
+        // Otherwise an agent with many keys could exhaust the server's MaxAuthTries.
         s.append("    IdentitiesOnly yes\n");
         s.append("    UserKnownHostsFile ").append(path(folder.knownHosts())).append('\n');
         s.append("    GlobalKnownHostsFile /dev/null\n");
@@ -46,7 +46,7 @@ final class SshClientFiles {
         return s.toString();
     }
 
-    /** ssh splits at spaces and reads percent signs as tokens. */
+    /** Quotes a path, because ssh splits on spaces and expands percent tokens. */
     private static String path(Path path) {
         return '"' + path.toString().replace("%", "%%") + '"';
     }

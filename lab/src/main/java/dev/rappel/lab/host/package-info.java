@@ -1,8 +1,7 @@
 /**
- * Hosts: containers that boot systemd as PID 1 and run sshd, the image they boot, the network they
- * share.
+ * Lab hosts: containers that boot systemd as PID 1 and run sshd, with their image and network.
  *
- * <p>Must not know etcd.
+ * <p>Must not depend on etcd.
  */
 @NullMarked
 package dev.rappel.lab.host;

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A host with a kubelet that runs a member. */
+/** A host on which a kubelet runs an etcd member. */
 public final class KubeadmEtcdHost {
-    private static final Duration DEADLINE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** The folder on the host for the files of the installation. */
-    private static final String FOLDER = "/root/kubernetes";
+    /** The staging directory on the host for installation files. */
+    private static final String STAGING_DIR = "/root/kubernetes";
 
     private static final String COPY =
             """
@@ -31,12 +31,12 @@ public final class KubeadmEtcdHost {
         this.host = host;
     }
 
-    /** Installs kubelet, kubeadm and containerd, with the image of a release. */
+    /** Installs kubelet, kubeadm, containerd and the release's etcd image. */
     public void install(Release release, ProgressListener.Step step)
             throws Failure, InterruptedException {
         NodePackageCache packages = NodePackageCache.get(host, step);
         String image = packages.image(release).getFileName().toString();
-        must(
+        runChecked(
                 "installing a kubelet",
                 LocalCommand.of(
                         List.of(
@@ -46,34 +46,36 @@ public final class KubeadmEtcdHost {
                                 "bash",
                                 host.container(),
                                 packages.folder().toString(),
-                                FOLDER,
+                                STAGING_DIR,
                                 "bin",
                                 "debs",
                                 "pause.tar",
                                 image)));
-        must("installing a kubelet", host.script(NodePackageCache.text("node.sh"), FOLDER));
-        must("installing a kubelet", host.script("rm -rf \"$1\"", FOLDER));
+        runChecked(
+                "installing a kubelet", host.script(NodePackageCache.text("node.sh"), STAGING_DIR));
+        runChecked("installing a kubelet", host.script("rm -rf \"$1\"", STAGING_DIR));
     }
 
     /**
      * Starts the member.
      *
-     * @param files a tar archive with the cluster's authority, where kubeadm looks for it
-     * @param options those that kubeadm does not set by itself
+     * @param files a tar archive containing the cluster's CA at the path that kubeadm expects
+     * @param options the etcd options that kubeadm does not set itself
      */
     public void start(Release release, byte[] files, Map<String, String> options)
             throws Failure, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(host.name(), host.address()));
-        words.add(release.version() + "-0");
-        options.forEach((name, value) -> words.add(name + "=" + value));
-        must(
+        List<String> args = new ArrayList<>(List.of(host.name(), host.address()));
+        args.add(release.version() + "-0");
+        options.forEach((name, value) -> args.add(name + "=" + value));
+        runChecked(
                 "starting a static pod",
-                host.script(NodePackageCache.text("member.sh"), words.toArray(String[]::new))
+                host.script(NodePackageCache.text("member.sh"), args.toArray(String[]::new))
                         .input(files));
     }
 
-    private void must(String what, LocalCommand command) throws Failure, InterruptedException {
-        LocalCommand.Result result = command.within(DEADLINE).run();
+    private void runChecked(String what, LocalCommand command)
+            throws Failure, InterruptedException {
+        LocalCommand.Result result = command.within(TIMEOUT).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, host.name() + ": " + what + " failed")
                     .why("exit status " + result.status())

@@ -17,14 +17,14 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The programs and images of a node, from package registries, kept in the cache. No registry of
- * images is asked.
+ * Caches the binaries and images of a Kubernetes node. They come from package registries; no image
+ * registry is contacted.
  */
 public final class NodePackageCache {
-    /** The last one that containerd 1.6 and cgroup v1 are enough for without being told so. */
-    private static final String KUBERNETES = "1.34.3";
+    /** The last version that supports containerd 1.6 and cgroup v1 without extra configuration. */
+    private static final String KUBERNETES_VERSION = "1.34.3";
 
-    private static final Duration DEADLINE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Path folder;
 
@@ -33,19 +33,19 @@ public final class NodePackageCache {
     }
 
     /**
-     * All that a node needs besides etcd's images.
+     * Downloads everything that a node needs except the etcd images.
      *
-     * @param debian a host on which the packages will be installed: its apt downloads them
+     * @param debian a target host, whose apt downloads the packages
      */
     static synchronized NodePackageCache get(LabHost debian, ProgressListener.Step step)
             throws Failure, InterruptedException {
         NodePackageCache packages = ofThisUser();
-        Path ready = packages.folder.resolve("ready-" + KUBERNETES);
+        Path ready = packages.folder.resolve("ready-" + KUBERNETES_VERSION);
         if (Files.exists(ready)) {
             return packages;
         }
-        step.now("getting kubelet, kubeadm, crictl and containerd (once)");
-        packages.run("packages.sh", KUBERNETES, debian.container());
+        step.now("downloading kubelet, kubeadm, crictl and containerd (once)");
+        packages.run("packages.sh", KUBERNETES_VERSION, debian.container());
         try {
             Files.createFile(ready);
         } catch (IOException e) {
@@ -54,7 +54,7 @@ public final class NodePackageCache {
         return packages;
     }
 
-    /** The packages of this machine's user, which need not be there yet. */
+    /** Returns the current user's cache, which may still be empty. */
     public static NodePackageCache ofThisUser() {
         return new NodePackageCache(CacheFolder.ofThisUser().root().resolve("kubernetes"));
     }
@@ -63,15 +63,15 @@ public final class NodePackageCache {
         return folder;
     }
 
-    /** The name under which Kubernetes publishes this release. */
+    /** Returns the name of the Kubernetes image for this release. */
     public static String imageName(Release release) {
         return "registry.k8s.io/etcd:" + release.version() + "-0";
     }
 
-    /** An archive with the image of a release, as {@code docker save} writes it. */
+    /** Returns the release's image as an archive in {@code docker save} format. */
     public Path image(Release release) throws Failure, InterruptedException {
         Path archive = folder.resolve("etcd-" + release.version() + ".tar");
-        // Its hosts ask for it side by side.
+        // Hosts request the image concurrently.
         synchronized (NodePackageCache.class) {
             if (!Files.exists(archive)) {
                 run(
@@ -88,7 +88,7 @@ public final class NodePackageCache {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot make " + folder).cause(e);
+            throw Failure.of(Failure.Kind.FAILED, "cannot create " + folder).cause(e);
         }
         LocalCommand.Result result =
                 LocalCommand.of(
@@ -97,18 +97,18 @@ public final class NodePackageCache {
                                                 Stream.of(arguments))
                                         .toList())
                         .in(folder)
-                        .within(DEADLINE)
+                        .within(TIMEOUT)
                         .run();
         if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot get what a Kubernetes node needs")
+            throw Failure.of(Failure.Kind.FAILED, "cannot download the Kubernetes node packages")
                     .why(String.join(" ", result.lastLines(1)))
                     .help(
-                            "it takes micromamba, go and docker on this machine, and their registries")
+                            "this requires micromamba, go and docker on this machine, and access to their registries")
                     .evidence(result.lastLines(15));
         }
     }
 
-    /** A script beside these classes. */
+    /** Reads a script resource of this package. */
     static String text(String name) {
         try (InputStream in = NodePackageCache.class.getResourceAsStream(name)) {
             return new String(

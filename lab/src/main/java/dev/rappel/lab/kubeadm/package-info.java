@@ -1,10 +1,11 @@
 /**
- * Hosts on which a kubelet runs etcd as a static pod, with the certificates and the manifest that
- * kubeadm writes. There is no API server; Kubernetes documents such a cluster of etcd.
+ * Hosts on which a kubelet runs etcd as a static pod, with the certificates and manifest that
+ * kubeadm generates. There is no API server, as in the Kubernetes guide for a standalone etcd
+ * cluster.
  *
- * <p>{@link dev.rappel.lab.kubeadm.NodePackageCache} gets the programs and makes the images, once
- * for this machine; {@link dev.rappel.lab.kubeadm.KubeadmEtcdHost} makes a host a node with a
- * member.
+ * <p>{@link dev.rappel.lab.kubeadm.NodePackageCache} downloads the binaries and builds the images
+ * once per machine; {@link dev.rappel.lab.kubeadm.KubeadmEtcdHost} sets up a host as a node that
+ * runs a member.
  */
 @NullMarked
 package dev.rappel.lab.kubeadm;

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The writes that were promised for each key.
+ * Tracks the acknowledged writes of each key.
  *
- * <p>A key is written by one writer only, one attempt at a time, with rising sequences. An attempt
- * that was not acknowledged may have been applied, may never be, or may be applied <em>later</em>:
- * a paused member can hold a proposal and hand it in after its client has given up. So once an
- * attempt on a key is left without an answer, that key is never written again: what may be found
- * there is the last acknowledged value or that one open attempt, and nothing else, whenever one
- * looks. An acknowledged value that was overwritten by an acknowledged one must not come back.
+ * <p>Each key has a single writer, which makes one attempt at a time with increasing sequence
+ * numbers. An unacknowledged attempt may have been applied, may never be, or may be applied
+ * <em>later</em>: a paused member can hold a proposal and submit it after the client has timed out.
+ * A key with an unacknowledged attempt is therefore never written again, so its value must always
+ * be either the last acknowledged one or that attempt. A value overwritten by an acknowledged write
+ * must never reappear.
  */
 final class AcknowledgedWrites {
-    /** Readers look at the newest keys half of the time. */
+    /** Half of all reads pick from this many of the newest keys. */
     private static final int NEWEST = 64;
 
     private static final long NONE = -1;
@@ -38,15 +38,15 @@ final class AcknowledgedWrites {
     }
 
     /**
-     * An acknowledged write that must still be there.
+     * An acknowledged write that must not be lost.
      *
-     * @param sequence the sequence of the last acknowledged value
-     * @param open a later attempt without an answer, whose value is right as well
-     * @param revision the revision at which the cluster said it had written it
-     * @param atNanos when that answer came, on the run's clock
+     * @param sequence the sequence number of the last acknowledged value
+     * @param open a later unacknowledged attempt, whose value is also acceptable
+     * @param revision the revision in the acknowledgement
+     * @param atNanos the time of the acknowledgement, on the run's clock
      */
     record Promise(String key, long sequence, Optional<Long> open, long revision, long atNanos) {
-        /** Whether finding the value with this sequence keeps the promise. */
+        /** Whether a value with this sequence number is acceptable. */
         boolean keptBy(long found) {
             return found == sequence || (open.isPresent() && found == open.get());
         }
@@ -55,20 +55,20 @@ final class AcknowledgedWrites {
     private final Map<String, Entry> entries = new HashMap<>();
     private final List<Entry> acknowledged = new ArrayList<>();
 
-    /** Before the call. */
+    /** Records an attempt. Call this before sending the write. */
     synchronized void attempt(String key, long sequence) {
         Entry entry = entries.computeIfAbsent(key, Entry::new);
         if (entry.open != NONE) {
             throw new IllegalStateException(
-                    key + " has an attempt without an answer: it must not be written again");
+                    key + " has an unacknowledged attempt and must not be written again");
         }
         if (sequence <= entry.acknowledged) {
-            throw new IllegalStateException(key + ": sequences must rise");
+            throw new IllegalStateException(key + ": sequence numbers must increase");
         }
         entry.open = sequence;
     }
 
-    /** The cluster said yes to the open attempt. */
+    /** Records that the pending attempt was acknowledged. */
     synchronized void acknowledge(String key, long revision, long atNanos) {
         Entry entry = open(key);
         if (entry.acknowledged == NONE) {
@@ -81,7 +81,8 @@ final class AcknowledgedWrites {
     }
 
     /**
-     * No answer, or an error: whether it was or will be applied is not known; the key is closed.
+     * Records that the pending attempt failed or timed out. Its outcome is unknown, so the key is
+     * retired.
      */
     synchronized void giveUp(String key) {
         open(key).closed = true;
@@ -90,14 +91,14 @@ final class AcknowledgedWrites {
     private Entry open(String key) {
         Entry entry = entries.get(key);
         if (entry == null || entry.open == NONE || entry.closed) {
-            throw new IllegalStateException(key + " has no attempt under way");
+            throw new IllegalStateException(key + " has no pending attempt");
         }
         return entry;
     }
 
     /**
-     * The least that a read which begins now must find, for some acknowledged key; empty while none
-     * is.
+     * Picks a random acknowledged key, with the oldest value that a read starting now may return;
+     * empty if there is none.
      */
     synchronized Optional<Promise> any(RandomGenerator random) {
         if (acknowledged.isEmpty()) {
@@ -109,9 +110,8 @@ final class AcknowledgedWrites {
     }
 
     /**
-     * Whether a read that began when {@code before} was promised, and has just ended, may have
-     * found the value with this sequence: not older than what was acknowledged when it began, not
-     * newer than what has been attempted by now.
+     * Whether a read that just finished may return this sequence number: no older than {@code
+     * before}, which was acknowledged when the read began, and no newer than the latest attempt.
      */
     synchronized boolean mayBeFound(Promise before, long found) {
         Entry entry = entries.get(before.key());
@@ -120,7 +120,7 @@ final class AcknowledgedWrites {
                 && found <= Math.max(entry.acknowledged, entry.open);
     }
 
-    /** Every acknowledged key with what must be found there, in the cluster's key order. */
+    /** Returns every acknowledged key with its expected value, in etcd's key order. */
     synchronized List<Promise> promises() {
         return acknowledged.stream()
                 .map(AcknowledgedWrites::promise)

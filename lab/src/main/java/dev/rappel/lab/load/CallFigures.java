@@ -5,18 +5,17 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The results of the writes or the reads of a run or of one of its phases.
+ * Statistics for the writes or reads of a run or phase.
  *
- * @param ok calls that the cluster answered: acknowledged writes, or reads
- * @param errors calls that ended otherwise, by kind, the most frequent first
- * @param longestGap the longest time without an answered call. A run is measured from its first
- *     answered call (or from its beginning where there was none) to the moment it was told to stop;
- *     a later phase from its mark to the next, so that a gap across a mark counts in both with its
- *     own part
- * @param p50 the time within which half of the answered calls ended
- * @param p99 the time within which 99 of 100 answered calls ended
- * @param longest the longest answered call
- * @param perSecond answered calls per second
+ * @param ok the number of successful calls
+ * @param errors failed calls by kind, most frequent first
+ * @param longestGap the longest time without a successful call. A run is measured from its first
+ *     successful call (or its start, if there was none) until it is stopped. A later phase is
+ *     measured from its mark to the next, so a gap that spans a mark is split between both phases
+ * @param p50 the median latency of successful calls
+ * @param p99 the 99th percentile latency of successful calls
+ * @param longest the maximum latency of successful calls
+ * @param perSecond successful calls per second
  */
 public record CallFigures(
         long ok,
@@ -27,10 +26,10 @@ public record CallFigures(
         Duration longest,
         double perSecond) {
 
-    /** A time without an answered call. */
+    /** An interval without a successful call. */
     public record Gap(Instant from, Duration length) {}
 
-    /** The number of errors of one kind, with the first and the last time. */
+    /** The number of errors of one kind, with their first and last occurrence. */
     public record ErrorCount(ErrorKind kind, long count, Instant first, Instant last) {}
 
     public CallFigures {

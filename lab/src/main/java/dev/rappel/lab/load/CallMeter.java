@@ -6,13 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts the calls of one sort during one stretch of time. Not safe for use by many threads. */
+/** Collects statistics for one type of call over one interval. Not thread-safe. */
 final class CallMeter {
-    /** A server that puts a number into each message must not make the report endless. */
-    private static final int MOST_KINDS = 40;
+    /** Bounds the report if a server includes a unique number in each error message. */
+    private static final int MAX_ERROR_KINDS = 40;
 
-    private static final ErrorKind OTHERS =
-            new ErrorKind("OTHER", "more kinds than are kept apart");
+    private static final ErrorKind OTHERS = new ErrorKind("OTHER", "further error kinds");
 
     private static final class Errors {
         long count;
@@ -34,8 +33,8 @@ final class CallMeter {
     private long gapNanos;
 
     /**
-     * @param fromFirstCall whether gaps count from the first answered call on, not from the
-     *     beginning: for the start of a run, when connections are still being made
+     * @param fromFirstCall whether to measure gaps from the first successful call, which excludes
+     *     connection setup at the start of a run
      */
     CallMeter(long beganNanos, boolean fromFirstCall) {
         this.beganNanos = beganNanos;
@@ -46,7 +45,7 @@ final class CallMeter {
 
     void ok(long startNanos, long endNanos) {
         if (ok > 0 || !fromFirstCall) {
-            widen(endNanos);
+            updateLongestGap(endNanos);
         }
         ok++;
         latencies.add(endNanos - startNanos);
@@ -54,10 +53,11 @@ final class CallMeter {
     }
 
     void failed(ErrorKind kind, long endNanos) {
-        ErrorKind kept = errors.containsKey(kind) || errors.size() < MOST_KINDS ? kind : OTHERS;
-        Errors of = errors.computeIfAbsent(kept, _ -> new Errors(endNanos));
-        of.count++;
-        of.lastNanos = endNanos;
+        ErrorKind kept =
+                errors.containsKey(kind) || errors.size() < MAX_ERROR_KINDS ? kind : OTHERS;
+        Errors counter = errors.computeIfAbsent(kept, _ -> new Errors(endNanos));
+        counter.count++;
+        counter.lastNanos = endNanos;
     }
 
     long ok() {
@@ -68,7 +68,7 @@ final class CallMeter {
         return errors.values().stream().mapToLong(e -> e.count).sum();
     }
 
-    /** The time since the last answered call, or since the beginning where there is none. */
+    /** Returns the time since the last successful call, or since the start if there was none. */
     Duration waiting(long nowNanos) {
         return Duration.ofNanos(Math.max(0, nowNanos - sinceNanos));
     }
@@ -77,7 +77,7 @@ final class CallMeter {
         return Duration.ofNanos(Math.max(gapNanos, nowNanos - sinceNanos));
     }
 
-    /** The figures if this stretch ends now; it may go on. */
+    /** Returns the statistics so far, without ending the interval. */
     CallFigures figures(long nowNanos, RunClock clock) {
         boolean openIsLongest = nowNanos - sinceNanos > gapNanos;
         double seconds = Math.max(1, nowNanos - beganNanos) / 1e9;
@@ -105,7 +105,7 @@ final class CallMeter {
                 ok / seconds);
     }
 
-    private void widen(long endNanos) {
+    private void updateLongestGap(long endNanos) {
         long length = endNanos - sinceNanos;
         if (length > gapNanos) {
             gapNanos = length;

@@ -23,25 +23,25 @@ final class CallRecorder {
     }
 
     private final RunClock clock;
-    private final Phase whole;
+    private final Phase overall;
     private final List<LoadReport.Phase> ended = new ArrayList<>();
     private Phase current;
 
     CallRecorder(RunClock clock, String firstPhase) {
         this.clock = clock;
         long now = clock.now();
-        this.whole = new Phase("", now, new CallMeter(now, true), new CallMeter(now, true));
+        this.overall = new Phase("", now, new CallMeter(now, true), new CallMeter(now, true));
         this.current =
                 new Phase(firstPhase, now, new CallMeter(now, true), new CallMeter(now, true));
     }
 
     synchronized void ok(Side side, long startNanos, long endNanos) {
-        whole.of(side).ok(startNanos, endNanos);
+        overall.of(side).ok(startNanos, endNanos);
         current.of(side).ok(startNanos, endNanos);
     }
 
     synchronized void failed(Side side, ErrorKind kind, long endNanos) {
-        whole.of(side).failed(kind, endNanos);
+        overall.of(side).failed(kind, endNanos);
         current.of(side).failed(kind, endNanos);
     }
 
@@ -56,26 +56,26 @@ final class CallRecorder {
     }
 
     synchronized long ok(Side side) {
-        return whole.of(side).ok();
+        return overall.of(side).ok();
     }
 
     synchronized long failed(Side side) {
-        return whole.of(side).failed();
+        return overall.of(side).failed();
     }
 
     synchronized Duration waiting(Side side) {
-        return whole.of(side).waiting(clock.now());
+        return overall.of(side).waiting(clock.now());
     }
 
     synchronized Duration longestGap(Side side) {
-        return whole.of(side).longestGap(clock.now());
+        return overall.of(side).longestGap(clock.now());
     }
 
     synchronized CallFigures total(Side side, long endNanos) {
-        return whole.of(side).figures(endNanos, clock);
+        return overall.of(side).figures(endNanos, clock);
     }
 
-    /** All phases, the last one as if it ended at {@code endNanos}. */
+    /** Returns all phases, treating the current one as ending at {@code endNanos}. */
     synchronized List<LoadReport.Phase> phases(long endNanos) {
         List<LoadReport.Phase> all = new ArrayList<>(ended);
         all.add(report(current, endNanos));

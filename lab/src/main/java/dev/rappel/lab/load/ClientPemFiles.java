@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The PEM files with which a client speaks TLS to etcd.
+ * The PEM files for a TLS connection to etcd.
  *
- * @param ca the certificates that members' certificates must descend from
- * @param own the client's own certificate and key, where members ask for one
+ * @param ca the CA certificates used to verify members
+ * @param own the client certificate and key, if members require one
  */
 public record ClientPemFiles(Path ca, Optional<Identity> own) {
     /**
@@ -16,7 +16,7 @@ public record ClientPemFiles(Path ca, Optional<Identity> own) {
      */
     public record Identity(Path certificate, Path key) {}
 
-    /** Mutual TLS, as etcd's {@code --client-cert-auth} wants it. */
+    /** Returns files for mutual TLS, as required by etcd's {@code --client-cert-auth}. */
     public static ClientPemFiles mutual(Path ca, Path certificate, Path key) {
         return new ClientPemFiles(ca, Optional.of(new Identity(certificate, key)));
     }

@@ -19,14 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One gRPC channel over all endpoints, set up as jetcd's client does it: each call goes to the next
- * member in turn among those that are connected. jetcd's own calls pass every answer through three
- * pools of threads, for a fifth more of the processor; on a small machine that is missing where
- * what is watched needs it. Here an answer is taken in by the thread that reads it.
+ * One gRPC channel to all endpoints, configured like jetcd's client: calls go round-robin to the
+ * connected members. jetcd's own API passes each response through three thread pools and uses a
+ * fifth more CPU, which on a small machine starves the cluster under test. Here the I/O thread
+ * handles each response directly.
  *
- * <p>Every call ends by its deadline, and at once where no member can be reached. One that was
- * never sent, because its member was just saying goodbye, goes to another: gRPC does that unasked,
- * in etcd's own client too.
+ * <p>Every call has a deadline, and fails immediately if no member is reachable. A call that was
+ * never sent because its member was shutting down is transparently retried on another by gRPC, as
+ * in etcd's own client.
  */
 final class ClusterChannel implements AutoCloseable {
     private static final Duration KEEP_ALIVE_TIME = Duration.ofSeconds(30);
@@ -37,7 +37,7 @@ final class ClusterChannel implements AutoCloseable {
 
     ClusterChannel(List<URI> endpoints, Optional<SslContext> tls, Duration deadline) {
         this.deadline = deadline;
-        // The scheme is that of jetcd's resolver, which takes several addresses.
+        // This scheme selects jetcd's resolver, which accepts multiple addresses.
         String target =
                 endpoints.stream()
                         .map(EndpointChannel::address)
@@ -57,18 +57,18 @@ final class ClusterChannel implements AutoCloseable {
                         .setKey(ByteString.copyFromUtf8(key))
                         .setValue(ByteString.copyFrom(value))
                         .build();
-        Answer<PutResponse> answer = new Answer<>();
-        stub().put(request, answer);
-        return answer.future;
+        Answer<PutResponse> response = new Answer<>();
+        stub().put(request, response);
+        return response.future;
     }
 
     /** A linearizable read of one key. */
     CompletableFuture<RangeResponse> get(String key) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        Answer<RangeResponse> answer = new Answer<>();
-        stub().range(request, answer);
-        return answer.future;
+        Answer<RangeResponse> response = new Answer<>();
+        stub().range(request, response);
+        return response.future;
     }
 
     private KVGrpc.KVStub stub() {
@@ -84,8 +84,8 @@ final class ClusterChannel implements AutoCloseable {
         final CompletableFuture<A> future = new CompletableFuture<>();
 
         @Override
-        public void onNext(A answer) {
-            boolean _ = future.complete(answer);
+        public void onNext(A response) {
+            boolean _ = future.complete(response);
         }
 
         @Override
@@ -95,7 +95,7 @@ final class ClusterChannel implements AutoCloseable {
 
         @Override
         public void onCompleted() {
-            // The answer was all there is.
+            // A unary call is already complete after onNext.
         }
     }
 }

@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection to one member and no other, for what must be asked of that very member. Every call
- * ends by its deadline, with a {@link StatusRuntimeException} where it does not succeed.
+ * A channel to a single member, for requests that must reach that member. Every call has a deadline
+ * and throws {@link StatusRuntimeException} on failure.
  */
 final class EndpointChannel implements AutoCloseable {
     private static final int ETCD_PORT = 2379;
     private static final int CONNECT_MILLIS = 2_000;
-    private static final int LARGEST_ANSWER = 64 << 20;
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
     private final URI endpoint;
     private final ManagedChannel channel;
@@ -36,16 +36,16 @@ final class EndpointChannel implements AutoCloseable {
         this.channel = channel("dns:///" + address(endpoint), tls).build();
     }
 
-    /** Host and port, as gRPC's targets have them. */
+    /** Returns {@code host:port} for use in a gRPC target. */
     static String address(URI endpoint) {
         return endpoint.getHost() + ":" + (endpoint.getPort() < 0 ? ETCD_PORT : endpoint.getPort());
     }
 
-    /** The settings that all channels share. */
+    /** Returns a builder with the settings that all channels share. */
     static NettyChannelBuilder channel(String target, Optional<SslContext> tls) {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forTarget(target)
-                        .maxInboundMessageSize(LARGEST_ANSWER)
+                        .maxInboundMessageSize(MAX_RESPONSE_BYTES)
                         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         tls.ifPresentOrElse(
                 context -> builder.negotiationType(NegotiationType.TLS).sslContext(context),
@@ -58,18 +58,18 @@ final class EndpointChannel implements AutoCloseable {
     }
 
     EndpointStatus status(Duration deadline) {
-        StatusResponse answer =
+        StatusResponse response =
                 MaintenanceGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
                         .status(StatusRequest.getDefaultInstance());
         return new EndpointStatus(
-                answer.getHeader().getMemberId(),
-                answer.getLeader(),
-                answer.getRaftTerm(),
-                answer.getVersion());
+                response.getHeader().getMemberId(),
+                response.getLeader(),
+                response.getRaftTerm(),
+                response.getVersion());
     }
 
-    /** A linearizable read of the keys from {@code from} up to, but not with, {@code to}. */
+    /** Performs a linearizable read from {@code from} (inclusive) to {@code to} (exclusive). */
     RangeResponse range(ByteString from, ByteString to, Duration deadline) {
         return KVGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
@@ -87,7 +87,7 @@ final class EndpointChannel implements AutoCloseable {
                                         .build());
     }
 
-    /** A member that was away is tried again at once, not after gRPC's growing pause. */
+    /** Resets gRPC's reconnect backoff, so that an unavailable member is retried immediately. */
     void hurry() {
         channel.resetConnectBackoff();
     }

@@ -1,16 +1,16 @@
 package dev.rappel.lab.load;
 
 /**
- * The status that a member gives of itself.
+ * The status reported by a member.
  *
- * @param member its id
- * @param leader the id of the member that it takes for the leader; 0 where it knows none
- * @param term the raft term of the last entry that it has applied: so one in which there was a
- *     leader (etcd's server fills it in when it applies an entry, 3.4 to 3.7)
- * @param version the server's version, such as {@code 3.7.1}
+ * @param member the member ID
+ * @param leader the ID of its current leader; 0 if there is none
+ * @param term the raft term of its last applied entry, and thus a term that had a leader (etcd 3.4
+ *     to 3.7 set it when applying an entry)
+ * @param version the server version, such as {@code 3.7.1}
  */
 public record EndpointStatus(long member, long leader, long term, String version) {
-    /** An id as etcdctl prints it. */
+    /** Formats an ID as etcdctl does. */
     static String hex(long id) {
         return Long.toHexString(id);
     }

@@ -4,43 +4,49 @@ import io.grpc.Status;
 import java.util.Optional;
 
 /**
- * The kind of error that a call ended with.
+ * The category of a failed call.
  *
  * @param code the gRPC status code, such as {@code UNAVAILABLE}
- * @param reason what the server or the connection said about it, without addresses and numbers that
- *     would make each error a kind of its own; empty where the code says it all
+ * @param reason the error message, stripped of addresses and numbers that would make every error
+ *     unique; empty if the code is sufficient
  */
 public record ErrorKind(String code, String reason) implements Comparable<ErrorKind> {
-    private static final int LONGEST_REASON = 80;
-    private static final String FROM_ETCD = "etcdserver: ";
+    private static final int MAX_REASON_LENGTH = 80;
+    private static final String ETCD_PREFIX = "etcdserver: ";
 
-    /** The kind of an exception that a call ended with. */
+    /** Classifies the exception of a failed call. */
     static ErrorKind of(Throwable thrown) {
         Status status = Status.fromThrowable(thrown);
         String code = status.getCode().name();
-        String said = Optional.ofNullable(status.getDescription()).orElse("");
+        String description = Optional.ofNullable(status.getDescription()).orElse("");
         return switch (status.getCode()) {
-            // gRPC's text tells in detail where the time went; all that counts is whether the call
-            // ever reached a member.
+            // gRPC's description has detailed timings; all that matters is whether the call reached
+            // a member.
             case DEADLINE_EXCEEDED ->
                     new ErrorKind(
                             code,
-                            said.contains("_nanos=") && !said.contains("remote_addr=")
+                            description.contains("_nanos=") && !description.contains("remote_addr=")
                                     ? "no connection"
                                     : "");
-            case UNKNOWN -> new ErrorKind(code, shortened(said.isEmpty() ? deepest(thrown) : said));
+            case UNKNOWN ->
+                    new ErrorKind(
+                            code,
+                            shortened(
+                                    description.isEmpty()
+                                            ? rootCauseMessage(thrown)
+                                            : description));
             case UNAVAILABLE ->
                     new ErrorKind(
                             code,
                             shortened(
-                                    said.isEmpty() || said.startsWith("io exception")
-                                            ? deepest(thrown)
-                                            : said));
-            default -> new ErrorKind(code, shortened(said));
+                                    description.isEmpty() || description.startsWith("io exception")
+                                            ? rootCauseMessage(thrown)
+                                            : description));
+            default -> new ErrorKind(code, shortened(description));
         };
     }
 
-    private static String deepest(Throwable thrown) {
+    private static String rootCauseMessage(Throwable thrown) {
         Throwable at = thrown;
         for (Throwable cause = at.getCause(); cause != null; cause = cause.getCause()) {
             at = cause;
@@ -50,8 +56,8 @@ public record ErrorKind(String code, String reason) implements Comparable<ErrorK
 
     private static String shortened(String text) {
         String line = text.lines().findFirst().orElse("");
-        if (line.startsWith(FROM_ETCD)) {
-            line = line.substring(FROM_ETCD.length());
+        if (line.startsWith(ETCD_PREFIX)) {
+            line = line.substring(ETCD_PREFIX.length());
         }
         line =
                 line.replaceAll(
@@ -60,7 +66,9 @@ public record ErrorKind(String code, String reason) implements Comparable<ErrorK
                         .replaceAll("\\s+", " ")
                         .replaceAll("[\\s:]+$", "")
                         .strip();
-        return line.length() > LONGEST_REASON ? line.substring(0, LONGEST_REASON - 1) + "…" : line;
+        return line.length() > MAX_REASON_LENGTH
+                ? line.substring(0, MAX_REASON_LENGTH - 1) + "…"
+                : line;
     }
 
     @Override

@@ -4,17 +4,15 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 
-/**
- * Removes the keys of a run, a part at a time: one delete of everything would stall the members.
- */
+/** Deletes the keys of a run in batches, because a single large delete would stall the members. */
 record KeyCleanup(LoadSpec spec, List<EndpointChannel> links) {
-    private static final int PART = 5_000;
+    private static final int BATCH_SIZE = 5_000;
 
-    /** Whether all are gone; what cannot be removed stays and harms nobody. */
+    /** Deletes the keys and returns whether all were deleted. Leftover keys are harmless. */
     boolean sweep(List<AcknowledgedWrites.Promise> inKeyOrder) {
         ByteString from = ByteString.copyFromUtf8(spec.prefix());
         ByteString end = KeyRangeEnd.endOf(from);
-        for (int next = PART; ; next += PART) {
+        for (int next = BATCH_SIZE; ; next += BATCH_SIZE) {
             boolean last = next >= inKeyOrder.size();
             ByteString to = last ? end : ByteString.copyFromUtf8(inKeyOrder.get(next).key());
             if (!delete(from, to)) {
@@ -33,7 +31,7 @@ record KeyCleanup(LoadSpec spec, List<EndpointChannel> links) {
                 link.delete(from, to, spec.callDeadline());
                 return true;
             } catch (StatusRuntimeException e) {
-                // The next member may take it.
+                // Try the next member.
             }
         }
         return false;

@@ -3,11 +3,11 @@ package dev.rappel.lab.load;
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
 
-/** The ends of key ranges as etcd wants them: the end is the first key that is not meant. */
+/** Computes the exclusive range ends that etcd expects. */
 final class KeyRangeEnd {
     private KeyRangeEnd() {}
 
-    /** The first key after all that begin with {@code prefix}. */
+    /** Returns the first key after all keys that start with {@code prefix}. */
     static ByteString endOf(ByteString prefix) {
         byte[] bytes = prefix.toByteArray();
         for (int i = bytes.length - 1; i >= 0; i--) {
@@ -16,7 +16,7 @@ final class KeyRangeEnd {
                 return ByteString.copyFrom(Arrays.copyOf(bytes, i + 1));
             }
         }
-        // Only 0xff: to the end of all keys, which etcd writes as one zero byte.
+        // All bytes are 0xff: use a single zero byte, which etcd reads as "no upper bound".
         return ByteString.copyFrom(new byte[1]);
     }
 

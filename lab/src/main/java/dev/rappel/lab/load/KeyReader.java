@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Gets acknowledged keys, linearizable, until the run is over, and checks each answer: what was
- * acknowledged before the read began must be seen by it.
+ * Performs linearizable reads of acknowledged keys until the run ends, checking that each read sees
+ * every write acknowledged before it began.
  */
 record KeyReader(
         LoadRunContext run,
@@ -18,13 +18,13 @@ record KeyReader(
     void work() throws InterruptedException {
         while (pacer.turn()) {
             Optional<AcknowledgedWrites.Promise> promise = run.promised().any(random);
-            // Before the first write any key will do: it is the answer that counts.
+            // Before the first write, read any key: only availability is measured.
             String key = promise.map(AcknowledgedWrites.Promise::key).orElse(run.spec().prefix());
             long start = run.clock().now();
             OpenCalls.State state =
                     calls.send(
                             cluster.get(key),
-                            answer -> answered(promise, answer, start),
+                            response -> answered(promise, response, start),
                             thrown ->
                                     run.tally()
                                             .failed(
@@ -39,16 +39,18 @@ record KeyReader(
     }
 
     private void answered(
-            Optional<AcknowledgedWrites.Promise> promise, RangeResponse answer, long start) {
+            Optional<AcknowledgedWrites.Promise> promise, RangeResponse response, long start) {
         long end = run.clock().now();
         run.tally().ok(CallRecorder.Side.READS, start, end);
-        run.leaders().term(answer.getHeader().getRaftTerm(), end);
-        promise.ifPresent(before -> check(before, answer, end));
+        run.leaders().term(response.getHeader().getRaftTerm(), end);
+        promise.ifPresent(before -> check(before, response, end));
     }
 
-    private void check(AcknowledgedWrites.Promise before, RangeResponse answer, long end) {
+    private void check(AcknowledgedWrites.Promise before, RangeResponse response, long end) {
         Optional<byte[]> found =
-                answer.getKvsList().stream().findFirst().map(pair -> pair.getValue().toByteArray());
+                response.getKvsList().stream()
+                        .findFirst()
+                        .map(pair -> pair.getValue().toByteArray());
         OptionalLong sequence =
                 found.map(value -> run.payload().sequence(before.key(), value))
                         .orElse(OptionalLong.empty());
@@ -58,7 +60,7 @@ record KeyReader(
                             before.key(),
                             before.sequence(),
                             found.map(WrittenValueFormat::shown),
-                            EndpointStatus.hex(answer.getHeader().getMemberId()),
+                            EndpointStatus.hex(response.getHeader().getMemberId()),
                             run.clock().at(end)));
         }
     }

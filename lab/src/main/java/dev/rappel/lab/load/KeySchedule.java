@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses the next key of a writer: mostly a fresh one, at each fifth step one of its newest again.
- * A key that has left the window of the newest is never touched again and stays as it is.
+ * Chooses a writer's next key: usually a new one, but every fifth write overwrites a recent one.
+ * Keys that leave the window of recent keys are never written again.
  */
 final class KeySchedule {
     /** The number of a writer's newest keys that may be overwritten. */
     static final int WINDOW = 32;
 
-    private static final int OVERWRITE_EACH = 5;
+    private static final int OVERWRITE_INTERVAL = 5;
 
     private final String prefix;
     private final int maxKeys;
@@ -28,16 +28,16 @@ final class KeySchedule {
         this.random = random;
     }
 
-    /** One write: the key and its sequence, which rises with each write of this writer. */
+    /** A write: the key and a sequence number that increases with each write of this writer. */
     record Write(String key, long sequence) {}
 
     Write next() {
         step++;
-        boolean again = step % OVERWRITE_EACH == 0 || fresh >= maxKeys;
-        if (again && !window.isEmpty()) {
+        boolean overwrite = step % OVERWRITE_INTERVAL == 0 || fresh >= maxKeys;
+        if (overwrite && !window.isEmpty()) {
             return new Write(window.get(random.nextInt(window.size())), step);
         }
-        // Past the limit with every key closed, a fresh one is all that is left.
+        // If every key is retired, a new one is needed even beyond the limit.
         String key = prefix + String.format(Locale.ROOT, "%08d", fresh++);
         window.add(key);
         if (window.size() > WINDOW) {
@@ -46,7 +46,7 @@ final class KeySchedule {
         return new Write(key, step);
     }
 
-    /** The key has an attempt without an answer and must not be written again. */
+    /** Retires a key that has an unacknowledged attempt. */
     void close(String key) {
         window.remove(key);
     }

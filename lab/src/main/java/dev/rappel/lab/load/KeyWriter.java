@@ -2,7 +2,7 @@ package dev.rappel.lab.load;
 
 import io.etcd.jetcd.api.PutResponse;
 
-/** Puts one key after the other until the run is over. */
+/** Writes keys sequentially until the run ends. */
 record KeyWriter(
         LoadRunContext run,
         ClusterChannel cluster,
@@ -18,7 +18,7 @@ record KeyWriter(
             OpenCalls.State state =
                     calls.send(
                             cluster.put(write.key(), value),
-                            answer -> acknowledged(write.key(), answer, start),
+                            response -> acknowledged(write.key(), response, start),
                             thrown -> failed(write.key(), thrown));
             if (state != OpenCalls.State.ANSWERED) {
                 schedule.close(write.key());
@@ -30,11 +30,11 @@ record KeyWriter(
         calls.await();
     }
 
-    private void acknowledged(String key, PutResponse answer, long start) {
+    private void acknowledged(String key, PutResponse response, long start) {
         long end = run.clock().now();
-        run.promised().acknowledge(key, answer.getHeader().getRevision(), end);
+        run.promised().acknowledge(key, response.getHeader().getRevision(), end);
         run.tally().ok(CallRecorder.Side.WRITES, start, end);
-        run.leaders().term(answer.getHeader().getRaftTerm(), end);
+        run.leaders().term(response.getHeader().getRaftTerm(), end);
     }
 
     private void failed(String key, Throwable thrown) {

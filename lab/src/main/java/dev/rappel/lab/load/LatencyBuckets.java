@@ -3,11 +3,11 @@ package dev.rappel.lab.load;
 import java.time.Duration;
 
 /**
- * Counts durations in buckets that are at most 2 % wide, so that millions of calls cost a few
+ * A latency histogram with buckets at most 2 % wide, so that millions of calls take a few
  * kilobytes.
  */
 final class LatencyBuckets {
-    /** Each power of two of microseconds is cut into this many buckets. */
+    /** The number of buckets per power of two of microseconds. */
     private static final int STEPS = 64;
 
     private static final int STEP_BITS = 6;
@@ -22,9 +22,9 @@ final class LatencyBuckets {
         total++;
     }
 
-    /** The time within which this share of all calls ended; zero while there is none. */
-    Duration within(double share) {
-        long wanted = Math.max(1, (long) Math.ceil(total * share));
+    /** Returns the latency at the given quantile; zero if nothing was recorded. */
+    Duration within(double quantile) {
+        long wanted = Math.max(1, (long) Math.ceil(total * quantile));
         long seen = 0;
         for (int i = 0; i < counts.length; i++) {
             seen += counts[i];

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The leaders during the run.
+ * The leaders observed during a run.
  *
- * @param terms each raft term in which a leader was seen at work, in order. A term shorter than the
- *     time between two looks can be missed
+ * @param terms each raft term in which a leader was observed, in order; a term shorter than the
+ *     polling interval may be missed
  */
 public record LeaderHistory(List<Term> terms) {
     /**
-     * @param leader the leader's member id in hexadecimal, where a status named it
+     * @param leader the leader's member ID in hexadecimal, if a status response reported it
      */
     public record Term(long term, Optional<String> leader, Instant seen) {}
 
@@ -21,8 +21,8 @@ public record LeaderHistory(List<Term> terms) {
     }
 
     /**
-     * The number of changes of leadership. The same member leading again in a later term counts:
-     * clients feel an election, whoever wins it.
+     * Returns the number of leadership changes. Re-electing the same member counts, because every
+     * election affects clients.
      */
     public int changes() {
         return Math.max(0, terms.size() - 1);

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Gathers what answers tell of leadership and versions.
+ * Tracks leaders and server versions from etcd responses.
  *
- * <p>The term in any answer of etcd is that of the last entry which the answering member applied,
- * so there was a leader in each term seen. A member that lags or replays its log tells of old ones:
- * terms from before the run are left out.
+ * <p>The term in a response is that of the member's last applied entry, so every observed term had
+ * a leader. A member that lags or replays its log reports old terms, so terms from before the run
+ * are ignored.
  */
 final class LeaderWatch {
     private static final class Seen {
@@ -28,7 +28,7 @@ final class LeaderWatch {
     private final Map<String, List<String>> versions = new LinkedHashMap<>();
     private long first;
 
-    /** The term in the header of an answer. */
+    /** Records the term from a response header. */
     synchronized void term(long term, long nanos) {
         if (term >= 1 && term >= first) {
             if (first == 0) {
@@ -45,14 +45,14 @@ final class LeaderWatch {
         }
         term(status.term(), nanos);
         Seen term = terms.get(status.term());
-        // The first one named is the right one: when a leader goes, its successor is known a moment
-        // before the new term is.
+        // Keep the first leader reported for a term: a successor becomes known slightly before its
+        // term does.
         if (term != null && term.leader == 0) {
             term.leader = status.leader();
         }
     }
 
-    /** Begins the run: of the terms seen so far, only the highest still counts. */
+    /** Marks the start of the run, discarding all but the highest term seen so far. */
     synchronized void begin() {
         if (!terms.isEmpty()) {
             first = terms.lastKey();
@@ -77,7 +77,7 @@ final class LeaderWatch {
                         .toList());
     }
 
-    /** The versions that each endpoint has told, in order. */
+    /** Returns the versions that each endpoint reported, in order. */
     synchronized Map<String, List<String>> versions() {
         Map<String, List<String>> copy = new LinkedHashMap<>();
         versions.forEach((endpoint, seen) -> copy.put(endpoint, List.copyOf(seen)));

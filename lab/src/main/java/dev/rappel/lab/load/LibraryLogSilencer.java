@@ -6,11 +6,11 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Keeps gRPC and Netty from writing to the console: all that they have to say about a call comes
- * back with the call.
+ * Disables console logging by gRPC and Netty. Their errors are already reported through the failed
+ * calls.
  */
 final class LibraryLogSilencer {
-    // Held for good: java.util.logging forgets the level of a logger that nobody holds.
+    // Keep strong references: java.util.logging loses the level of a garbage-collected logger.
     private static final Logger GRPC = Logger.getLogger("io.grpc");
     private static final Logger NETTY = Logger.getLogger("io.netty");
 

@@ -15,42 +15,41 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that writes and reads through all endpoints of an etcd cluster while something is done
- * to it, and afterwards tells what clients felt and which acknowledged write is missing.
+ * Writes and reads through all endpoints of an etcd cluster during an operation, then reports the
+ * impact on clients and any lost acknowledged writes.
  *
- * <p>It is what an application would be: <em>one</em> client over all endpoints, which sends each
- * call to the next in turn among those it is connected to. One call is one attempt, with a
- * deadline, and fails at once where no endpoint can be reached. Keep-alive is jetcd's and
- * kube-apiserver's: a member that is silent without closing its connections is dropped after 30 +
- * 10 s, and until then every n-th call runs into its deadline.
+ * <p>It behaves like an application: <em>one</em> client that sends calls round-robin to the
+ * connected endpoints. Each call is a single attempt with a deadline, and fails immediately if no
+ * endpoint is reachable. Keep-alive settings match jetcd and kube-apiserver: a member that hangs
+ * without closing its connections is dropped after 30 + 10 s, and until then every n-th call times
+ * out.
  *
- * <p>Latencies are those of answered calls; what an outage cost is told by the longest gap.
+ * <p>Latencies cover successful calls only; the longest gap measures outages.
  */
 public final class LoadClient implements AutoCloseable {
-    private static final Duration LOOK_EACH = Duration.ofMillis(200);
-    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
     private final LoadRunContext run;
     private final ClusterChannel cluster;
-    private final List<EndpointChannel> links;
+    private final List<EndpointChannel> channels;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> workers = new ArrayList<>();
     private final List<Thread> watchers = new ArrayList<>();
     private final AtomicReference<@Nullable RuntimeException> broken = new AtomicReference<>();
     private @Nullable LoadReport report;
 
-    private LoadClient(LoadRunContext run, ClusterChannel cluster, List<EndpointChannel> links) {
+    private LoadClient(LoadRunContext run, ClusterChannel cluster, List<EndpointChannel> channels) {
         this.run = run;
         this.cluster = cluster;
-        this.links = links;
+        this.channels = channels;
     }
 
     /**
-     * Starts the writers and readers and comes back at once; whether they get anywhere is in {@link
-     * #snapshot}. All threads are daemons. The caller ends it with {@link #stop} or {@link #close}.
+     * Starts the writers and readers on daemon threads and returns immediately. Use {@link
+     * #snapshot} to see their progress. The caller must call {@link #stop} or {@link #close}.
      *
-     * @throws Failure USAGE when the specification is out of range, INVALID when a TLS file cannot
-     *     be used
+     * @throws Failure USAGE if the spec is invalid, INVALID if a TLS file is unusable
      */
     public static LoadClient start(LoadSpec spec) throws Failure, InterruptedException {
         spec.check();
@@ -59,15 +58,15 @@ public final class LoadClient implements AutoCloseable {
         if (spec.tls().isPresent()) {
             tls = Optional.of(LoadClientTls.of(spec.tls().get()));
         }
-        List<EndpointChannel> links = new ArrayList<>();
+        List<EndpointChannel> channels = new ArrayList<>();
         for (URI endpoint : spec.endpoints()) {
-            links.add(new EndpointChannel(endpoint, tls));
+            channels.add(new EndpointChannel(endpoint, tls));
         }
         LoadClient started =
                 new LoadClient(
                         new LoadRunContext(spec),
                         new ClusterChannel(spec.endpoints(), tls, spec.callDeadline()),
-                        links);
+                        channels);
         boolean ok = false;
         try {
             started.begin();
@@ -81,7 +80,7 @@ public final class LoadClient implements AutoCloseable {
     }
 
     private void begin() throws InterruptedException {
-        firstLook();
+        pollAllOnce();
         LoadSpec spec = run.spec();
         RatePacer writing = new RatePacer(run.clock(), stop, spec.perSecond());
         RatePacer reading = new RatePacer(run.clock(), stop, spec.perSecond());
@@ -96,55 +95,55 @@ public final class LoadClient implements AutoCloseable {
             var reader = new KeyReader(run, cluster, random.split(), reading, run.calls());
             workers.add(thread("load-reader-" + i, reader::work));
         }
-        for (EndpointChannel link : links) {
-            watchers.add(thread("load-look-" + link.endpoint(), () -> watch(link)));
+        for (EndpointChannel channel : channels) {
+            watchers.add(thread("load-look-" + channel.endpoint(), () -> watch(channel)));
         }
     }
 
-    /** Asks all members once, side by side, so that terms of before the run are not counted. */
-    private void firstLook() throws InterruptedException {
-        List<Thread> looks = new ArrayList<>();
-        for (EndpointChannel link : links) {
-            looks.add(thread("load-first-look-" + link.endpoint(), () -> look(link)));
+    /** Queries all members once, in parallel, so that terms from before the run are not counted. */
+    private void pollAllOnce() throws InterruptedException {
+        List<Thread> pollers = new ArrayList<>();
+        for (EndpointChannel channel : channels) {
+            pollers.add(thread("load-first-look-" + channel.endpoint(), () -> poll(channel)));
         }
-        for (Thread look : looks) {
-            look.join();
+        for (Thread poller : pollers) {
+            poller.join();
         }
         run.leaders().begin();
     }
 
-    private void watch(EndpointChannel link) throws InterruptedException {
-        while (!stop.await(LOOK_EACH.toNanos(), TimeUnit.NANOSECONDS)) {
-            look(link);
+    private void watch(EndpointChannel channel) throws InterruptedException {
+        while (!stop.await(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
+            poll(channel);
         }
     }
 
-    private void look(EndpointChannel link) {
+    private void poll(EndpointChannel channel) {
         try {
-            EndpointStatus status = link.status(LOOK_DEADLINE);
-            run.leaders().status(link.endpoint().toString(), status, run.clock().now());
+            EndpointStatus status = channel.status(POLL_TIMEOUT);
+            run.leaders().status(channel.endpoint().toString(), status, run.clock().now());
         } catch (StatusRuntimeException e) {
-            // A member that is away says nothing; the writers' calls tell what that costs.
-            link.hurry();
+            // The member is unavailable; the writers' calls measure the impact.
+            channel.hurry();
         }
     }
 
-    /** The figures of this moment. */
+    /** Returns the current statistics. */
     public LoadSnapshot snapshot() {
         return run.snapshot();
     }
 
-    /** Begins a phase: calls and gaps count for it, too. */
+    /** Starts a new phase, for which calls and gaps are also counted separately. */
     public void mark(String phase) {
         run.tally().mark(phase);
     }
 
     /**
-     * Stops the writers and readers, waits for their calls (a call deadline at most), reads back
-     * every acknowledged write (the verify deadline at most), and removes the keys unless they are
-     * to stay or something is missing. A second call gives the same report.
+     * Stops the writers and readers, waits for pending calls (up to the call deadline), and reads
+     * back every acknowledged write (up to the verify deadline). Then deletes the keys, unless they
+     * are to be kept or verification failed. Repeated calls return the same report.
      *
-     * @throws InterruptedException when interrupted: everything is closed then, without a report
+     * @throws InterruptedException if interrupted; the client is closed without a report
      */
     public synchronized LoadReport stop() throws InterruptedException {
         if (report != null) {
@@ -156,21 +155,21 @@ public final class LoadClient implements AutoCloseable {
             for (Thread worker : workers) {
                 worker.join();
             }
-            RuntimeException mistake = broken.get();
-            if (mistake != null) {
-                throw new IllegalStateException("a thread of the load client ended", mistake);
+            RuntimeException error = broken.get();
+            if (error != null) {
+                throw new IllegalStateException("a load client thread failed", error);
             }
             var outcome =
-                    new WriteVerifier(run.spec(), links, run.clock())
+                    new WriteVerifier(run.spec(), channels, run.clock())
                             .verify(run.promised().promises());
-            LoadReport made = report(end, outcome, true);
-            if (made.ok() && !run.spec().keepKeys()) {
+            LoadReport result = report(end, outcome, true);
+            if (result.ok() && !run.spec().keepKeys()) {
                 boolean removed =
-                        new KeyCleanup(run.spec(), links).sweep(run.promised().promises());
-                made = report(end, outcome, !removed);
+                        new KeyCleanup(run.spec(), channels).sweep(run.promised().promises());
+                result = report(end, outcome, !removed);
             }
-            report = made;
-            return made;
+            report = result;
+            return result;
         } finally {
             close();
         }
@@ -194,14 +193,14 @@ public final class LoadClient implements AutoCloseable {
                 keysKept);
     }
 
-    /** Ends everything at once, without reading back. Harmless after {@link #stop}. */
+    /** Stops immediately without verifying writes. Safe to call after {@link #stop}. */
     @Override
     public void close() {
         stop.countDown();
         workers.forEach(Thread::interrupt);
         watchers.forEach(Thread::interrupt);
         cluster.close();
-        links.forEach(EndpointChannel::close);
+        channels.forEach(EndpointChannel::close);
     }
 
     private interface Work {

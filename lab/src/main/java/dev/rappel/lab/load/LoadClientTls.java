@@ -13,8 +13,8 @@ final class LoadClientTls {
     private LoadClientTls() {}
 
     /**
-     * @throws Failure INVALID when a file cannot be read or is not what it should be, or when key
-     *     and certificate do not fit
+     * @throws Failure INVALID if a file is unreadable or malformed, or the key does not match the
+     *     certificate
      */
     static SslContext of(ClientPemFiles files) throws Failure {
         SslContextBuilder builder =
@@ -32,7 +32,7 @@ final class LoadClientTls {
         try {
             return builder.build();
         } catch (SSLException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot speak TLS with these files")
+            throw Failure.of(Failure.Kind.INVALID, "cannot set up TLS with these files")
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }

@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The findings of a load client, from its first call to reading everything back.
+ * The results of a load run, including the final verification.
  *
- * @param endpoints the endpoints it spoke to
- * @param prefix what its keys begin with
- * @param began when it started
- * @param lasted until it was told to stop
- * @param writes all puts
- * @param reads all linearizable gets; those of the verification are not among them
- * @param phases the same by phase, in order; the first is called {@code start}
- * @param leadership who led
- * @param versions the server versions that each endpoint told, in order
- * @param verification how reading back went
+ * @param endpoints the endpoints used
+ * @param prefix the prefix of all keys
+ * @param began the start time
+ * @param lasted the time until the run was stopped
+ * @param writes statistics for all puts
+ * @param reads statistics for all linearizable gets, excluding verification
+ * @param phases the statistics by phase, in order; the first phase is {@code start}
+ * @param leadership the observed leaders
+ * @param versions the server versions that each endpoint reported, in order
+ * @param verification the result of reading back the writes
  * @param lost every acknowledged write that could not be read back, by key
- * @param wrongReadCount reads during the run that missed an acknowledged write
- * @param wrongReads the first of them
+ * @param wrongReadCount the number of reads during the run that missed an acknowledged write
+ * @param wrongReads the first of those reads
  * @param keysKept whether the keys are still in the cluster
  */
 public record LoadReport(
@@ -40,7 +40,7 @@ public record LoadReport(
         List<WrongRead> wrongReads,
         boolean keysKept) {
 
-    /** The figures of one phase. */
+    /** The statistics of one phase. */
     public record Phase(
             String name, Instant began, Duration lasted, CallFigures writes, CallFigures reads) {}
 
@@ -50,7 +50,7 @@ public record LoadReport(
         KEPT,
         /** An acknowledged write was missing, during the run or after it. */
         LOST,
-        /** Nothing was found missing, but nothing was acknowledged or not all could be read. */
+        /** No loss was found, but no write was acknowledged or verification was incomplete. */
         UNPROVEN,
     }
 
@@ -72,12 +72,14 @@ public record LoadReport(
         return verdict() == Verdict.KEPT;
     }
 
-    /** The report for people: an aligned block of text, its lines ended by {@code \n}. */
+    /** Renders the report as aligned, newline-terminated text. */
     public String text() {
         return new ReportText(this).text();
     }
 
-    /** The report for programs: one JSON object; durations in milliseconds, instants ISO 8601. */
+    /**
+     * Renders the report as a JSON object, with durations in milliseconds and instants in ISO 8601.
+     */
     public String json() {
         return new ReportJson(this).text();
     }

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state that the threads of one run share: their tasks and findings. */
+/** The configuration and results shared by the threads of one run. */
 final class LoadRunContext {
-    private static final int MOST_WRONG_READS = 100;
+    private static final int MAX_WRONG_READS = 100;
 
     private final LoadSpec spec;
     private final RunClock clock = RunClock.start();
@@ -46,7 +46,7 @@ final class LoadRunContext {
         return tally;
     }
 
-    /** The calls of one thread. */
+    /** Creates a tracker for one thread's pending calls. */
     OpenCalls calls() {
         return new OpenCalls(spec.patience());
     }
@@ -54,7 +54,7 @@ final class LoadRunContext {
     void wrong(WrongRead read) {
         synchronized (wrongReads) {
             wrongReadCount++;
-            if (wrongReads.size() < MOST_WRONG_READS) {
+            if (wrongReads.size() < MAX_WRONG_READS) {
                 wrongReads.add(read);
             }
         }

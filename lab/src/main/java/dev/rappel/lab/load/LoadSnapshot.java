@@ -3,11 +3,11 @@ package dev.rappel.lab.load;
 import java.time.Duration;
 
 /**
- * The figures of a run that goes on.
+ * The statistics of a run in progress.
  *
- * @param phase the phase that was marked last
- * @param sinceLastWrite the time since the last acknowledged write, or since the beginning
- * @param longestWriteGap the longest such time so far, the present one included
+ * @param phase the current phase
+ * @param sinceLastWrite the time since the last acknowledged write, or since the start
+ * @param longestWriteGap the longest such interval so far, including the current one
  */
 public record LoadSnapshot(
         Duration lasted,

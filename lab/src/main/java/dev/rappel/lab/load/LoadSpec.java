@@ -11,27 +11,26 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The work of a load client.
+ * The configuration of a load client.
  *
- * @param endpoints the members' client URLs, {@code http://…} or {@code https://…}, all of one
- *     scheme
- * @param tls present exactly when the endpoints are {@code https}
- * @param writers threads that put
- * @param readers threads that get, linearizable
- * @param callDeadline how long a call may take, from its start to its answer
- * @param patience after this time without an answer a thread makes its next call, with another key,
- *     beside the one that is under way: applications have more than one request, and without this
- *     an outage of a second would look as long as the call deadline. With the call deadline here,
- *     each thread has one call at a time
- * @param verifyDeadline how long reading everything back may take at most, all in all
- * @param valueSize bytes of each value; a value is never shorter than the line that identifies it
- * @param prefix what all keys of this run begin with; no other run may use it
- * @param perSecond calls per second for all writers together, and as many again for all readers;
- *     empty is as fast as the cluster answers
- * @param maxKeys fresh keys to write at most; after that the newest are overwritten, so that a long
- *     run stays bounded in memory and in the time to read it back
- * @param keepKeys whether the keys stay in the cluster afterwards; they always stay when something
- *     was lost
+ * @param endpoints the members' client URLs, either all {@code http://…} or all {@code https://…}
+ * @param tls present if and only if the endpoints use {@code https}
+ * @param writers the number of writer threads
+ * @param readers the number of threads doing linearizable reads
+ * @param callDeadline the timeout for each call
+ * @param patience how long a thread waits for a response before sending its next call, with another
+ *     key, concurrently. Applications have several requests in flight, and without this a
+ *     one-second outage would appear as long as the call deadline. Set it to the call deadline for
+ *     one call at a time
+ * @param verifyDeadline the total timeout for reading back all writes
+ * @param valueSize the value size in bytes; a value is never shorter than its identifying header
+ * @param prefix the key prefix, which must be unique to this run
+ * @param perSecond the rate limit for all writers together, and separately for all readers; empty
+ *     for unlimited
+ * @param maxKeys the maximum number of new keys, after which recent keys are overwritten; bounds
+ *     the memory and verification time of a long run
+ * @param keepKeys whether to leave the keys in the cluster; they are always kept if a write was
+ *     lost
  */
 public record LoadSpec(
         List<URI> endpoints,
@@ -51,7 +50,10 @@ public record LoadSpec(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Four writers, two readers, 5 s per call, 256 bytes, no limit, keys removed afterwards. */
+    /**
+     * Returns the defaults: four writers, two readers, 5 s per call, 256-byte values, no rate
+     * limit, keys deleted afterwards.
+     */
     public static LoadSpec of(List<URI> endpoints) {
         return new LoadSpec(
                 endpoints,
@@ -116,7 +118,7 @@ public record LoadSpec(
         return draft.spec();
     }
 
-    /** The spec while a part of it is changed. */
+    /** A mutable copy used to change one setting. */
     private static final class Draft {
         private final List<URI> endpoints;
         private Optional<ClientPemFiles> tls;
@@ -164,56 +166,56 @@ public record LoadSpec(
     }
 
     /**
-     * @throws Failure USAGE, naming the first thing that is out of range
+     * @throws Failure USAGE for the first invalid setting
      */
     void check() throws Failure {
         if (endpoints.isEmpty()) {
-            throw usage("no endpoint was given", "name the members' client URLs");
+            throw usage("no endpoint was given", "specify the members' client URLs");
         }
         if (new HashSet<>(endpoints).size() != endpoints.size()) {
-            throw usage("an endpoint is named twice", "name each member once");
+            throw usage("an endpoint is listed twice", "list each member once");
         }
         for (URI endpoint : endpoints) {
             String scheme = String.valueOf(endpoint.getScheme());
             if (endpoint.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
                 throw usage(
                         "`" + endpoint + "` is not an endpoint",
-                        "write it like http://10.0.0.1:2379 or https://etcd1:2379");
+                        "use a URL such as http://10.0.0.1:2379 or https://etcd1:2379");
             }
             if (scheme.equals("https") && tls.isEmpty()) {
                 throw usage(
-                        endpoint + " needs TLS and no certificate authority was given",
-                        "give the CA file and, where members ask for it, certificate and key");
+                        endpoint + " requires TLS, but no CA was given",
+                        "specify the CA file and, if members require them, a client certificate and key");
             }
             if (scheme.equals("http") && tls.isPresent()) {
                 throw usage(
                         "TLS files were given, but " + endpoint + " is not https",
-                        "write https:// or leave the files out");
+                        "use https:// or omit the TLS files");
             }
         }
         atLeast("writers", writers, 1);
         atLeast("readers", readers, 0);
-        atLeast("the most keys", maxKeys, 1);
+        atLeast("maximum keys", maxKeys, 1);
         if (perSecond.isPresent()) {
             atLeast("calls per second", perSecond.getAsInt(), 1);
         }
         if (valueSize < 1 || valueSize > 1_000_000) {
             throw usage(
-                    "a value cannot have " + valueSize + " bytes",
-                    "choose 1 to 1000000: etcd refuses requests above 1.5 MiB");
+                    "invalid value size: " + valueSize + " bytes",
+                    "choose 1 to 1000000: etcd rejects requests above 1.5 MiB");
         }
         if (!callDeadline.isPositive() || !patience.isPositive() || !verifyDeadline.isPositive()) {
-            throw usage("a deadline must be longer than nothing", "choose at least 1 ms");
+            throw usage("deadlines must be positive", "choose at least 1 ms");
         }
         if (prefix.isEmpty()) {
             throw usage(
-                    "the key prefix is empty", "an empty prefix would claim every key there is");
+                    "the key prefix is empty", "set a prefix; an empty one would match every key");
         }
     }
 
     private static void atLeast(String what, int value, int least) throws Failure {
         if (value < least) {
-            throw usage(what + ": " + value + " is too few", "choose at least " + least);
+            throw usage(what + ": " + value + " is too low", "choose at least " + least);
         }
     }
 

@@ -9,12 +9,12 @@ import java.util.Optional;
 /**
  * An acknowledged write that could not be read back.
  *
- * @param expected the beginning of the value that should be there
- * @param found what a linearizable read through the first of {@code members} found there; empty
- *     where the key does not exist
- * @param members the endpoints through which it was missing
- * @param acknowledged when the cluster said yes
- * @param revision the revision at which it said it had written it
+ * @param expected the start of the expected value
+ * @param found the value returned by a linearizable read from the first of {@code members}; empty
+ *     if the key does not exist
+ * @param members the endpoints on which the write was missing
+ * @param acknowledged the time of the acknowledgement
+ * @param revision the revision in the acknowledgement
  */
 public record LostWrite(
         String key,

@@ -8,21 +8,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** The calls of one thread that have not been answered yet. */
+/** Tracks one thread's calls in flight. */
 final class OpenCalls {
-    private static final int MOST = 64;
+    private static final int MAX_IN_FLIGHT = 64;
 
-    private final Semaphore room = new Semaphore(MOST);
-    private final Duration patience;
+    private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
+    private final Duration waitTimeout;
 
     /**
-     * @param patience how long {@link #send} waits for the answer
+     * @param waitTimeout how long {@link #send} waits for a response
      */
-    OpenCalls(Duration patience) {
-        this.patience = patience;
+    OpenCalls(Duration waitTimeout) {
+        this.waitTimeout = waitTimeout;
     }
 
-    /** The progress of a call. */
+    /** The state of a call. */
     enum State {
         ANSWERED,
         FAILED,
@@ -30,12 +30,12 @@ final class OpenCalls {
     }
 
     /**
-     * Hands over the answer or the error, now or, when the patience is over, from another thread
-     * later; never both.
+     * Invokes exactly one of the two callbacks when the call completes. If the wait times out,
+     * returns early and the callback runs later on another thread.
      */
     <A> State send(CompletableFuture<A> call, Consumer<A> onAnswer, Consumer<Throwable> onError)
             throws InterruptedException {
-        room.acquire();
+        permits.acquire();
         CompletableFuture<State> handled =
                 call.handle((answer, thrown) -> {
                     try {
@@ -46,21 +46,21 @@ final class OpenCalls {
                         onError.accept(thrown);
                         return State.FAILED;
                     } finally {
-                        room.release();
+                        permits.release();
                     }
                 });
         try {
-            return handled.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return handled.get(waitTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             return State.OPEN;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("an answer could not be taken in", e.getCause());
+            throw new IllegalStateException("failed to handle a response", e.getCause());
         }
     }
 
-    /** Waits until every call has ended; each does, by its deadline. */
+    /** Waits for all calls to complete, which their deadlines guarantee. */
     void await() throws InterruptedException {
-        room.acquire(MOST);
-        room.release(MOST);
+        permits.acquire(MAX_IN_FLIGHT);
+        permits.release(MAX_IN_FLIGHT);
     }
 }

@@ -28,11 +28,11 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 
 /**
- * A PEM file of certificates or of one private key.
+ * A PEM file containing certificates or one private key.
  *
- * <p>Netty by itself reads only PKCS#8 keys; cfssl and older openssl commands write PKCS#1 and
- * SEC1, which are common in etcd clusters, so all three are read here. What is in a key file never
- * gets into a message.
+ * <p>Netty reads only PKCS#8 keys, but cfssl and older openssl commands write PKCS#1 and SEC1,
+ * which are common in etcd clusters, so all three are supported. Key material never appears in
+ * error messages.
  */
 record PemFile(Path path) {
     List<X509Certificate> certificates() throws Failure {
@@ -44,7 +44,7 @@ record PemFile(Path path) {
                             .map(X509Certificate.class::cast)
                             .toList();
             if (found.isEmpty()) {
-                throw unusable("there is no certificate in it");
+                throw unusable("it contains no certificate");
             }
             return found;
         } catch (CertificateException e) {
@@ -55,7 +55,7 @@ record PemFile(Path path) {
     PrivateKey privateKey() throws Failure {
         String text = new String(bytes(), StandardCharsets.ISO_8859_1);
         try (var parser = new PEMParser(new StringReader(text))) {
-            // Old openssl puts a block EC PARAMETERS before the key: what is no key is passed over.
+            // Skip blocks that are not keys: old openssl writes EC PARAMETERS before the key.
             Object block;
             while ((block = parser.readObject()) != null) {
                 switch (block) {
@@ -66,17 +66,17 @@ record PemFile(Path path) {
                         return decode(info);
                     }
                     case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
-                            throw unusable("the key in it is encrypted")
+                            throw unusable("the private key is encrypted")
                                     .help(
-                                            "write it without a passphrase: openssl pkey -in "
+                                            "remove the passphrase: openssl pkey -in "
                                                     + path
                                                     + " -out plain.key");
                     default -> {}
                 }
             }
-            throw unusable("there is no private key in it");
+            throw unusable("it contains no private key");
         } catch (PEMException e) {
-            throw unusable("the private key in it is damaged");
+            throw unusable("the private key is corrupt");
         } catch (IOException e) {
             throw unusable("it is not a PEM file");
         }
@@ -92,13 +92,13 @@ record PemFile(Path path) {
         } else if (kind.equals(EdECObjectIdentifiers.id_Ed25519)) {
             name = "Ed25519";
         } else {
-            throw unusable("its private key is neither RSA nor EC nor Ed25519");
+            throw unusable("the private key is not RSA, EC or Ed25519");
         }
         try {
             return KeyFactory.getInstance(name)
                     .generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
         } catch (GeneralSecurityException e) {
-            throw unusable("Java does not accept the " + name + " key in it");
+            throw unusable("Java does not accept the " + name + " key");
         }
     }
 
@@ -106,7 +106,7 @@ record PemFile(Path path) {
         try {
             return Files.readAllBytes(path);
         } catch (NoSuchFileException e) {
-            throw unusable("there is no such file").cause(e);
+            throw unusable("no such file").cause(e);
         } catch (IOException e) {
             throw unusable(String.valueOf(e.getMessage())).cause(e);
         }

@@ -6,13 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Says when the next call may begin, for all threads of one sort together. Time that was missed is
- * not made up for: after an outage there is no burst.
+ * A rate limiter shared by all writers or all readers. Missed slots are dropped, so there is no
+ * burst after an outage.
  */
 final class RatePacer {
     /**
-     * After an error a thread waits this long: a dead endpoint answers within microseconds, and a
-     * client that asks again at once would count little else.
+     * The pause after an error. A dead endpoint fails within microseconds, so immediate retries
+     * would dominate the counts.
      */
     private static final long AFTER_ERROR_MILLIS = 20;
 
@@ -27,12 +27,12 @@ final class RatePacer {
         this.intervalNanos = perSecond.isPresent() ? 1_000_000_000L / perSecond.getAsInt() : 0;
     }
 
-    /** Waits for the next turn; false when there is none because the run is over. */
+    /** Waits for the next slot. Returns false if the run has ended. */
     boolean turn() throws InterruptedException {
         if (intervalNanos > 0) {
             long now = clock.now();
-            long mine = next.getAndUpdate(at -> Math.max(at, now) + intervalNanos);
-            return !stop.await(Math.max(0, mine - now), TimeUnit.NANOSECONDS);
+            long slot = next.getAndUpdate(at -> Math.max(at, now) + intervalNanos);
+            return !stop.await(Math.max(0, slot - now), TimeUnit.NANOSECONDS);
         }
         return stop.getCount() > 0;
     }

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 
-/** A report as JSON. The names are a promise to other programs: new ones may come, none go. */
+/**
+ * Renders a report as JSON. The field names are a stable API: fields may be added but not removed.
+ */
 record ReportJson(LoadReport report) {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 

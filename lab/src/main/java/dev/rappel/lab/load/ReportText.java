@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A report as a person reads it: the verdict first, then the figures, then what went wrong. */
+/** Renders a report as text: the verdict, then the statistics, then the errors. */
 record ReportText(LoadReport report) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private static final int MOST_SHOWN = 20;
+    private static final int MAX_ROWS = 20;
 
     String text() {
         StringBuilder text = new StringBuilder();
@@ -23,15 +23,13 @@ record ReportText(LoadReport report) {
                 new TextColumns()
                         .row(
                                 "run",
-                                shown(report.lasted())
+                                formatDuration(report.lasted())
                                         + " from "
                                         + report.began().truncatedTo(ChronoUnit.MILLIS)
                                         + " (times are UTC)")
                         .row(
                                 "keys",
-                                report.prefix()
-                                        + "…  "
-                                        + (report.keysKept() ? "still there" : "removed"))
+                                report.prefix() + "…  " + (report.keysKept() ? "kept" : "removed"))
                         .row("leader", leaders())
                         .text());
         text.append(members());
@@ -50,12 +48,11 @@ record ReportText(LoadReport report) {
                                     + " back in %s",
                             report.writes().ok(),
                             keys,
-                            shown(report.verification().took()));
+                            formatDuration(report.verification().took()));
             case LOST ->
                     String.format(
                             Locale.ROOT,
-                            "LOST: %d of %d keys do not have what was acknowledged; %d reads during"
-                                    + " the run missed it",
+                            "LOST: %d of %d keys do not have their acknowledged value; %d reads during the run missed a write",
                             report.lost().size(),
                             keys,
                             report.wrongReadCount());
@@ -67,7 +64,7 @@ record ReportText(LoadReport report) {
                                     "UNPROVEN: %d keys with acknowledged writes could not all be"
                                             + " read back within %s",
                                     keys,
-                                    shown(report.verification().took()));
+                                    formatDuration(report.verification().took()));
         };
     }
 
@@ -129,10 +126,10 @@ record ReportText(LoadReport report) {
                 Long.toString(figures.ok()),
                 Long.toString(figures.failed()),
                 String.format(Locale.ROOT, "%.0f", figures.perSecond()),
-                shown(figures.p50()),
-                shown(figures.p99()),
-                shown(figures.longest()),
-                shown(figures.longestGap().length())
+                formatDuration(figures.p50()),
+                formatDuration(figures.p99()),
+                formatDuration(figures.longest()),
+                formatDuration(figures.longestGap().length())
                         + " from "
                         + TIME.format(figures.longestGap().from()));
     }
@@ -162,7 +159,7 @@ record ReportText(LoadReport report) {
             return "";
         }
         TextColumns columns = new TextColumns();
-        for (LostWrite lost : report.lost().stream().limit(MOST_SHOWN).toList()) {
+        for (LostWrite lost : report.lost().stream().limit(MAX_ROWS).toList()) {
             columns.row(lost.key(), "expected", lost.expected());
             columns.row("", "found", lost.found().orElse("nothing"));
             columns.row(
@@ -182,7 +179,7 @@ record ReportText(LoadReport report) {
             return "";
         }
         TextColumns columns = new TextColumns();
-        for (WrongRead wrong : report.wrongReads().stream().limit(MOST_SHOWN).toList()) {
+        for (WrongRead wrong : report.wrongReads().stream().limit(MAX_ROWS).toList()) {
             columns.row(
                     wrong.key(),
                     TIME.format(wrong.at()),
@@ -194,7 +191,7 @@ record ReportText(LoadReport report) {
     }
 
     private static String more(long all) {
-        return all > MOST_SHOWN ? "  … and " + (all - MOST_SHOWN) + " more\n" : "";
+        return all > MAX_ROWS ? "  … and " + (all - MAX_ROWS) + " more\n" : "";
     }
 
     private static String between(Instant first, Instant last) {
@@ -203,8 +200,11 @@ record ReportText(LoadReport report) {
                 : TIME.format(first) + " to " + TIME.format(last);
     }
 
-    /** Three digits that matter: {@code 1.24 ms}, {@code 920 ms}, {@code 12.3 s}. */
-    private static String shown(Duration duration) {
+    /**
+     * Formats a duration with three significant digits: {@code 1.24 ms}, {@code 920 ms}, {@code
+     * 12.3 s}.
+     */
+    private static String formatDuration(Duration duration) {
         double millis = duration.toNanos() / 1e6;
         if (millis < 10) {
             return String.format(Locale.ROOT, "%.2f ms", millis);

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.function.LongSupplier;
 
 /**
- * The time of a run: nanoseconds since it began, which never jump, and the instants they stand for.
+ * A monotonic clock that counts nanoseconds since the start of a run and converts them to instants.
  */
 record RunClock(Instant began, LongSupplier nanosSinceBegin) {
     static RunClock start() {

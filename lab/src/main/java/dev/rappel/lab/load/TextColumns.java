@@ -3,7 +3,7 @@ package dev.rappel.lab.load;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines whose cells stand under one another; the last cell of a line may be of any length. */
+/** Formats rows as aligned columns. The last cell of a row may have any length. */
 final class TextColumns {
     private final List<List<String>> rows = new ArrayList<>();
 
@@ -12,7 +12,7 @@ final class TextColumns {
         return this;
     }
 
-    /** The lines, each indented by two blanks and ended by a line feed. */
+    /** Returns the rows, each indented by two spaces and terminated by a newline. */
     String text() {
         List<Integer> widths = new ArrayList<>();
         for (List<String> row : rows) {

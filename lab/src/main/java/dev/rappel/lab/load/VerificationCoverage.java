@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of reading everything back.
+ * The result of reading back all acknowledged writes.
  *
- * @param keys how many keys had an acknowledged write, and so had to be read back
- * @param members one for each endpoint
- * @param took how long it lasted
+ * @param keys the number of keys with an acknowledged write
+ * @param members one result per endpoint
+ * @param took the duration of the verification
  */
 public record VerificationCoverage(long keys, List<Member> members, Duration took) {
     /**
-     * One member, asked for every key with linearizable reads.
+     * The result of reading every key from one member with linearizable reads.
      *
-     * @param problem why it could not be read to the end; empty where it was
+     * @param problem the error that prevented reading all keys; empty on success
      */
     public record Member(URI endpoint, Optional<ErrorKind> problem) {
         public boolean complete() {
@@ -28,7 +28,7 @@ public record VerificationCoverage(long keys, List<Member> members, Duration too
         members = List.copyOf(members);
     }
 
-    /** Whether at least one member was read to the end. */
+    /** Whether all keys were read from at least one member. */
     public boolean complete() {
         return members.stream().anyMatch(Member::complete);
     }

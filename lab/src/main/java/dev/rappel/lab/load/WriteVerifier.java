@@ -20,29 +20,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Reads everything back that was acknowledged, from each member by itself: a linearizable read
- * waits for the leader's word and then answers from the member's own store, so that a member whose
- * store is wrong is found only by asking that member.
+ * Reads back all acknowledged writes from each member separately. A linearizable read is confirmed
+ * by the leader but served from the member's own store, so a corrupt store is detected only by
+ * querying that member.
  */
 final class WriteVerifier {
     private static final int PAGE_BYTES = 1 << 20;
-    private static final int LARGEST_PAGE = 5_000;
+    private static final int MAX_PAGE_KEYS = 5_000;
 
-    /** The time that a member gets to answer after another one has been read to the end. */
-    private static final Duration LAG = Duration.ofSeconds(2);
+    /** The extra time that the other members get once one has been fully read. */
+    private static final Duration STRAGGLER_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
     private final LoadSpec spec;
-    private final List<EndpointChannel> links;
+    private final List<EndpointChannel> channels;
     private final RunClock clock;
     private final WrittenValueFormat payload;
     private final long deadlineNanos;
-    private final AtomicLong oneIsDoneNanos = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong firstDoneNanos = new AtomicLong(Long.MAX_VALUE);
 
-    WriteVerifier(LoadSpec spec, List<EndpointChannel> links, RunClock clock) {
+    WriteVerifier(LoadSpec spec, List<EndpointChannel> channels, RunClock clock) {
         this.spec = spec;
-        this.links = links;
+        this.channels = channels;
         this.clock = clock;
         this.payload = new WrittenValueFormat(spec.valueSize());
         this.deadlineNanos = clock.now() + spec.verifyDeadline().toNanos();
@@ -55,8 +55,8 @@ final class WriteVerifier {
     private record Seen(URI endpoint, Optional<ErrorKind> problem, List<Missing> missing) {}
 
     /**
-     * Asks all members side by side. Ends by the verify deadline; a member that does not answer is
-     * given two seconds more after another one has been read to the end.
+     * Verifies all members in parallel, within the verify deadline. Once one member has been fully
+     * read, the others get two more seconds.
      */
     Outcome verify(List<AcknowledgedWrites.Promise> promises) throws InterruptedException {
         long began = clock.now();
@@ -64,8 +64,8 @@ final class WriteVerifier {
         Map<String, LostWrite> lost = new TreeMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Seen>> all = new ArrayList<>();
-            for (EndpointChannel link : links) {
-                all.add(threads.submit(() -> readBack(link, promises)));
+            for (EndpointChannel channel : channels) {
+                all.add(threads.submit(() -> readBack(channel, promises)));
             }
             try {
                 for (Future<Seen> one : all) {
@@ -74,7 +74,7 @@ final class WriteVerifier {
                     seen.missing().forEach(missing -> add(lost, missing, seen.endpoint()));
                 }
             } catch (ExecutionException e) {
-                throw new IllegalStateException("reading back ended unexpectedly", e.getCause());
+                throw new IllegalStateException("verification failed unexpectedly", e.getCause());
             } finally {
                 threads.shutdownNow();
             }
@@ -85,41 +85,42 @@ final class WriteVerifier {
                 List.copyOf(lost.values()));
     }
 
-    private Seen readBack(EndpointChannel link, List<AcknowledgedWrites.Promise> promises)
+    private Seen readBack(EndpointChannel channel, List<AcknowledgedWrites.Promise> promises)
             throws InterruptedException {
         List<Missing> missing = new ArrayList<>();
-        int page = Math.clamp(PAGE_BYTES / (spec.valueSize() + 100L), 1, LARGEST_PAGE);
+        int page = Math.clamp(PAGE_BYTES / (spec.valueSize() + 100L), 1, MAX_PAGE_KEYS);
         Optional<ErrorKind> problem = Optional.empty();
-        link.hurry();
-        // Pages end at keys that are known: where a page is only limited in number, etcd counts all
-        // the keys behind it each time.
+        channel.hurry();
+        // Bound each page by known keys: with only a limit, etcd counts all remaining keys on every
+        // request.
         for (int from = 0; from < promises.size(); ) {
             int to = Math.min(promises.size(), from + page);
             List<AcknowledgedWrites.Promise> wanted = promises.subList(from, to);
             try {
-                compare(wanted, read(link, wanted), missing);
+                compare(wanted, read(channel, wanted), missing);
                 from = to;
             } catch (StatusRuntimeException e) {
-                // The last call may have had no time left, which tells nothing of the member.
+                // The last call may have timed out only because no time was left, so keep the
+                // earlier error.
                 if (problem.isEmpty() || e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
                     problem = Optional.of(ErrorKind.of(e));
                 }
                 if (clock.now() >= limitNanos()) {
-                    return new Seen(link.endpoint(), problem, missing);
+                    return new Seen(channel.endpoint(), problem, missing);
                 }
-                TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
-                link.hurry();
+                TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());
+                channel.hurry();
             }
         }
-        var _ = oneIsDoneNanos.accumulateAndGet(clock.now(), Math::min);
-        return new Seen(link.endpoint(), Optional.empty(), missing);
+        var _ = firstDoneNanos.accumulateAndGet(clock.now(), Math::min);
+        return new Seen(channel.endpoint(), Optional.empty(), missing);
     }
 
-    private List<KeyValue> read(EndpointChannel link, List<AcknowledgedWrites.Promise> wanted) {
-        return link.range(
+    private List<KeyValue> read(EndpointChannel channel, List<AcknowledgedWrites.Promise> wanted) {
+        return channel.range(
                         ByteString.copyFromUtf8(wanted.getFirst().key()),
                         KeyRangeEnd.after(ByteString.copyFromUtf8(wanted.getLast().key())),
-                        left())
+                        callTimeout())
                 .getKvsList();
     }
 
@@ -140,17 +141,17 @@ final class WriteVerifier {
         }
     }
 
-    /** The time left for one call: never more than a call's own deadline, never nothing. */
-    private Duration left() {
+    /** Returns the timeout for the next call: always positive, and at most the call deadline. */
+    private Duration callTimeout() {
         long nanos = Math.min(spec.callDeadline().toNanos(), limitNanos() - clock.now());
         return Duration.ofNanos(Math.max(1_000_000, nanos));
     }
 
     private long limitNanos() {
-        long done = oneIsDoneNanos.get();
+        long done = firstDoneNanos.get();
         return done == Long.MAX_VALUE
                 ? deadlineNanos
-                : Math.min(deadlineNanos, done + LAG.toNanos());
+                : Math.min(deadlineNanos, done + STRAGGLER_TIMEOUT.toNanos());
     }
 
     private void add(Map<String, LostWrite> lost, Missing missing, URI endpoint) {

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * The value that a writer gives a key: {@code <sequence> <key> ....}, filled up to a size. It
- * follows from key and sequence alone, so that nothing but the sequence has to be remembered, and a
- * value that was damaged or that belongs to another key is told from an older one.
+ * The format of written values: {@code <sequence> <key> ....}, padded to a fixed size. A value is
+ * derived from its key and sequence number, so only the number needs to be stored, and a corrupt or
+ * misplaced value can be distinguished from a stale one.
  */
 record WrittenValueFormat(int size) {
     byte[] of(String key, long sequence) {
@@ -17,7 +17,10 @@ record WrittenValueFormat(int size) {
         return value;
     }
 
-    /** The sequence that {@code value} carries, or nothing where it is not a whole value of key. */
+    /**
+     * Returns the sequence number in {@code value}, or empty if it is not an intact value for this
+     * key.
+     */
     OptionalLong sequence(String key, byte[] value) {
         long sequence = 0;
         int at = 0;
@@ -30,7 +33,7 @@ record WrittenValueFormat(int size) {
                 : OptionalLong.empty();
     }
 
-    /** A value as a report shows it: short and on one line. */
+    /** Abbreviates a value to one short line for reports. */
     static String shown(byte[] value) {
         int kept = Math.min(value.length, 80);
         String text =

@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A linearizable read during the run that did not find what had been acknowledged before it began:
- * the key was missing, or an older value had come back.
+ * A linearizable read that missed a previously acknowledged write: the key was absent or its value
+ * was stale.
  *
- * @param atLeast the sequence that was acknowledged when the read began
- * @param found the beginning of what it found; empty where the key did not exist
- * @param member the id of the member that answered, in hexadecimal
- * @param at when the answer came
+ * @param atLeast the sequence number acknowledged when the read began
+ * @param found the start of the returned value; empty if the key did not exist
+ * @param member the ID of the responding member, in hexadecimal
+ * @param at the time of the response
  */
 public record WrongRead(
         String key, long atLeast, Optional<String> found, String member, Instant at) {}

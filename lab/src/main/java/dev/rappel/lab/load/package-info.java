@@ -1,12 +1,13 @@
 /**
- * The client that counts: it writes and reads through all endpoints and afterwards knows which
- * acknowledged write is missing.
+ * The load client, which writes and reads through all endpoints and detects lost acknowledged
+ * writes.
  *
- * <p>{@link dev.rappel.lab.load.LoadClient} runs the writers and readers, {@code Ledger} knows what
- * was promised for each key, {@code Tally} counts calls, errors and gaps, {@code Verifier} reads
- * everything back from each member, and {@link dev.rappel.lab.load.LoadReport} says it.
+ * <p>{@link dev.rappel.lab.load.LoadClient} runs the writers and readers, {@code
+ * AcknowledgedWrites} tracks each key's expected value, {@code CallRecorder} counts calls, errors
+ * and gaps, {@code WriteVerifier} reads everything back from each member, and {@link
+ * dev.rappel.lab.load.LoadReport} holds the results.
  *
- * <p>Must not know hosts or Docker: it gets endpoints and, where needed, certificates.
+ * <p>Must not depend on hosts or Docker: its only inputs are endpoints and optional certificates.
  */
 @NullMarked
 package dev.rappel.lab.load;

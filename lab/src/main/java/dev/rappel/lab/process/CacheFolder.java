@@ -4,11 +4,11 @@ import dev.rappel.engine.module.UserCacheFolder;
 import java.nio.file.Path;
 
 /**
- * The folder of all that the lab makes: releases, images, labs. All of it can be made again, so all
- * of it may be deleted while no lab is up.
+ * The cache directory for releases, images and labs. Everything in it can be recreated, so it may
+ * be deleted while no lab is running.
  */
 public record CacheFolder(Path root) {
-    /** The folder for this process. */
+    /** Returns the current user's cache directory. */
     public static CacheFolder ofThisUser() {
         return new CacheFolder(UserCacheFolder.ofThisUser());
     }
@@ -21,7 +21,7 @@ public record CacheFolder(Path root) {
         return root.resolve("images");
     }
 
-    /** The folder of all labs; one below it for each. */
+    /** Returns the parent directory of all lab directories. */
     public Path labs() {
         return root.resolve("lab");
     }

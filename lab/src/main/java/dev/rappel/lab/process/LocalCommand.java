@@ -21,16 +21,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A program of this machine, run to its end with a deadline. Its standard input is empty unless
- * {@link #input} is given; when the deadline passes or the calling thread is interrupted, the
- * program and its children are ended.
+ * A local command that runs to completion with a timeout. Standard input is empty unless {@link
+ * #input} is set. On timeout or interruption, the process and its descendants are killed.
  */
 public final class LocalCommand {
-    private static final Duration GRACE = Duration.ofSeconds(3);
+    private static final Duration KILL_GRACE_PERIOD = Duration.ofSeconds(3);
 
     private final List<String> words;
     private final Map<String, String> environment;
-    private final Optional<Path> folder;
+    private final Optional<Path> directory;
     private final Duration deadline;
     private final Input input;
     private final Consumer<String> onLine;
@@ -38,21 +37,21 @@ public final class LocalCommand {
     private LocalCommand(
             List<String> words,
             Map<String, String> environment,
-            Optional<Path> folder,
+            Optional<Path> directory,
             Duration deadline,
             Input input,
             Consumer<String> onLine) {
         this.words = List.copyOf(words);
         this.environment = Map.copyOf(environment);
-        this.folder = folder;
+        this.directory = directory;
         this.deadline = deadline;
         this.input = input;
         this.onLine = onLine;
     }
 
-    /** The input of a program. */
+    /** The source of standard input. */
     private sealed interface Input {
-        /** Bytes that are ours to write. */
+        /** Bytes written to the process through a pipe. */
         final class Bytes implements Input {
             private final byte[] bytes;
 
@@ -61,19 +60,19 @@ public final class LocalCommand {
             }
         }
 
-        /** A file that it reads by itself. */
+        /** A file redirected to standard input. */
         record File(Path path) implements Input {}
     }
 
-    /** The output and status of a program. Output is UTF-8; both streams are whole. */
+    /** The exit status and complete output of a command, decoded as UTF-8. */
     public record Result(List<String> words, int status, String out, String err) {
         public boolean ok() {
             return status == 0;
         }
 
         /**
-         * The last lines of standard error, or of standard output where that is empty; for a
-         * failure's evidence.
+         * Returns the last lines of standard error, or of standard output if that is blank, for use
+         * as failure evidence.
          */
         public List<String> lastLines(int count) {
             List<String> lines = (err.isBlank() ? out : err).strip().lines().toList();
@@ -82,8 +81,8 @@ public final class LocalCommand {
     }
 
     /**
-     * The program and its arguments; no shell is involved. The deadline is a minute until {@link
-     * #within} says else.
+     * Creates a command that runs without a shell. The timeout is one minute unless set with {@link
+     * #within}.
      */
     public static LocalCommand of(String... words) {
         return of(Arrays.asList(words));
@@ -100,50 +99,54 @@ public final class LocalCommand {
     }
 
     public LocalCommand within(Duration limit) {
-        return new LocalCommand(words, environment, folder, limit, input, onLine);
+        return new LocalCommand(words, environment, directory, limit, input, onLine);
     }
 
-    /** Adds a variable to the environment that the program inherits. */
+    /** Adds a variable to the inherited environment. */
     public LocalCommand with(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(environment);
         more.put(name, value);
-        return new LocalCommand(words, more, folder, deadline, input, onLine);
+        return new LocalCommand(words, more, directory, deadline, input, onLine);
     }
 
-    public LocalCommand in(Path workingFolder) {
+    public LocalCommand in(Path workingDirectory) {
         return new LocalCommand(
-                words, environment, Optional.of(workingFolder), deadline, input, onLine);
+                words, environment, Optional.of(workingDirectory), deadline, input, onLine);
     }
 
     public LocalCommand input(byte[] bytes) {
         return new LocalCommand(
-                words, environment, folder, deadline, new Input.Bytes(bytes), onLine);
+                words, environment, directory, deadline, new Input.Bytes(bytes), onLine);
     }
 
-    /** The file's bytes, however many, read by the program itself. */
+    /** Redirects standard input from a file of any size. */
     public LocalCommand input(Path file) {
-        return new LocalCommand(words, environment, folder, deadline, new Input.File(file), onLine);
+        return new LocalCommand(
+                words, environment, directory, deadline, new Input.File(file), onLine);
     }
 
     public LocalCommand input(String text) {
         return input(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Called with each line of either stream as it comes, from another thread. */
+    /**
+     * Sets a listener that is called from another thread for each line of standard output or
+     * standard error.
+     */
     public LocalCommand onLine(Consumer<String> listener) {
-        return new LocalCommand(words, environment, folder, deadline, input, listener);
+        return new LocalCommand(words, environment, directory, deadline, input, listener);
     }
 
     /**
-     * Runs it and gives back what it did, whatever its exit status.
+     * Runs the command and returns its result, regardless of exit status.
      *
-     * @throws Failure when it cannot be started or does not end before its deadline
-     * @throws InterruptedException when this thread is interrupted; the program has been ended then
+     * @throws Failure if it cannot be started or times out
+     * @throws InterruptedException if interrupted; the process has been killed
      */
     public Result run() throws Failure, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().putAll(environment);
-        folder.ifPresent(f -> builder.directory(f.toFile()));
+        directory.ifPresent(f -> builder.directory(f.toFile()));
         if (input instanceof Input.File(Path file)) {
             builder.redirectInput(file.toFile());
         }
@@ -162,19 +165,24 @@ public final class LocalCommand {
                     CompletableFuture.supplyAsync(() -> read(process.getErrorStream()), readers);
             CompletableFuture<Void> in =
                     CompletableFuture.runAsync(() -> write(process.getOutputStream()), readers);
-            boolean ended = false;
+            boolean exited = false;
             try {
-                ended = process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS);
+                exited = process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS);
             } finally {
-                if (!ended) {
-                    end(process);
+                if (!exited) {
+                    kill(process);
                 }
             }
             in.join();
             Result result = new Result(words, process.waitFor(), out.join(), err.join());
-            if (!ended) {
-                throw Failure.of(Failure.Kind.FAILED, "gave up on " + words.getFirst())
-                        .why("`" + shown() + "` did not end within " + deadline.toSeconds() + " s")
+            if (!exited) {
+                throw Failure.of(Failure.Kind.FAILED, "timed out waiting for " + words.getFirst())
+                        .why(
+                                "`"
+                                        + commandLine()
+                                        + "` did not finish within "
+                                        + deadline.toSeconds()
+                                        + " s")
                         .evidence(result.lastLines(10));
             }
             return result;
@@ -182,14 +190,14 @@ public final class LocalCommand {
     }
 
     /**
-     * Runs it and expects exit status 0.
+     * Runs the command and requires exit status 0.
      *
-     * @throws Failure also for any other exit status, with the last lines it printed
+     * @throws Failure on any other exit status, with the last lines of output
      */
     public Result expect() throws Failure, InterruptedException {
         Result result = run();
         if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "`" + shown() + "` failed")
+            throw Failure.of(Failure.Kind.FAILED, "`" + commandLine() + "` failed")
                     .why("exit status " + result.status())
                     .evidence(result.lastLines(20));
         }
@@ -206,7 +214,7 @@ public final class LocalCommand {
                 onLine.accept(line);
             }
         } catch (IOException e) {
-            // The program was ended from outside; what came so far is all there is.
+            // The process was killed; return the output read so far.
             return text.toString();
         }
         return text.toString();
@@ -214,21 +222,20 @@ public final class LocalCommand {
 
     private void write(OutputStream stream) {
         try (stream) {
-            if (input instanceof Input.Bytes ours) {
-                stream.write(ours.bytes);
+            if (input instanceof Input.Bytes bytesInput) {
+                stream.write(bytesInput.bytes);
             }
         } catch (IOException e) {
-            // A program that does not read its input is free to do so; its exit status tells the
-            // rest.
+            // A process need not read its input. Real errors show in the exit status.
             return;
         }
     }
 
-    private static void end(Process process) {
+    private static void kill(Process process) {
         List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
         all.add(process.toHandle());
         all.forEach(ProcessHandle::destroy);
-        long limit = System.nanoTime() + GRACE.toNanos();
+        long limit = System.nanoTime() + KILL_GRACE_PERIOD.toNanos();
         while (System.nanoTime() < limit && all.stream().anyMatch(ProcessHandle::isAlive)) {
             try {
                 TimeUnit.MILLISECONDS.sleep(20);
@@ -240,8 +247,8 @@ public final class LocalCommand {
         all.forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** The command line as a person would type it, cut to a readable length. */
-    private String shown() {
+    /** Returns the command line, truncated for display. */
+    private String commandLine() {
         String line = String.join(" ", words).replace('\n', ' ');
         return line.length() > 160 ? line.substring(0, 157) + "…" : line;
     }

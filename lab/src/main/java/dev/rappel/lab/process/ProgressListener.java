@@ -1,34 +1,34 @@
 package dev.rappel.lab.process;
 
 /**
- * Tells the user what takes time. The command line draws it; a test may stay silent. Safe to use
- * from several threads.
+ * Receives progress of long-running steps. The CLI displays it; tests may ignore it.
+ * Implementations must be thread-safe.
  */
 public interface ProgressListener {
     /** Shows nothing. */
     ProgressListener SILENT = what -> new Step() {};
 
     /**
-     * Work under way, in the user's words: "host image: installing 212 packages". Close it when it
-     * ended well.
+     * Starts a step with a user-facing description, such as "host image: installing 212 packages".
+     * The caller must close it.
      */
     Step start(String what);
 
     /**
-     * One piece of work that takes time. Closed without {@link #done}, it counts as failed or given
-     * up.
+     * A long-running step. Closing it without calling {@link #done} marks it as failed or
+     * abandoned.
      */
     interface Step extends AutoCloseable {
         /**
-         * Shows the present detail: a file's name, a share of a whole. Called often; shown when
-         * there is room.
+         * Updates the current detail, such as a file name or a count. May be called often; shown if
+         * space permits.
          */
         default void now(String detail) {}
 
-        /** The work ended well. */
+        /** Marks the step as successful. */
         default void done() {}
 
-        /** The work ended well, with what came out of it: "3 hosts". */
+        /** Marks the step as successful with a short result, such as "3 hosts". */
         default void done(String outcome) {
             done();
         }

@@ -1,7 +1,7 @@
 /**
- * Programs of this machine, run with a deadline, and progress that a user can see while they run.
+ * Runs local commands with a timeout and reports their progress.
  *
- * <p>Must not know Docker, etcd or hosts.
+ * <p>Must not depend on Docker, etcd or hosts.
  */
 @NullMarked
 package dev.rappel.lab.process;

@@ -1,26 +1,26 @@
 package dev.rappel.lab.release;
 
 /**
- * The origin of an archive. It matters when a result is to hold for what operators run: an archive
- * that was built here has the same sources, and not the same bytes.
+ * Where an archive came from. This matters when a result must hold for the binaries that operators
+ * run: a local build has the same sources but different bytes.
  *
  * @param kind the kind of source
- * @param from the source itself, in words for people: a folder, a URL, a compiler, a package
+ * @param from a human-readable source: a directory, URL, compiler or package
  */
 public record ArchiveOrigin(Kind kind, String from) {
     /** The kinds of source. */
     public enum Kind {
-        /** Downloaded from etcd's own releases and equal to the checksum published there. */
+        /** Downloaded from etcd's official releases and verified against the published checksum. */
         OFFICIAL("downloaded from"),
-        /** Downloaded from a mirror that the user named, and equal to the checksum given there. */
+        /** Downloaded from the user's mirror and verified against the mirror's checksum. */
         MIRROR("downloaded from"),
-        /** Copied from a folder that the user named. */
+        /** Copied from a directory specified by the user. */
         FOLDER("copied from"),
         /** Compiled on this machine from etcd's published Go modules. */
         BUILT("built from etcd's Go modules with"),
         /** Debian's own build, patches included. */
         DEBIAN("repacked from"),
-        /** Put into the store by hand. */
+        /** Added to the store manually. */
         BY_HAND("put into");
 
         private final String verb;
@@ -30,7 +30,7 @@ public record ArchiveOrigin(Kind kind, String from) {
         }
     }
 
-    /** Whether these are the very bytes that etcd published, as far as we saw for ourselves. */
+    /** Whether the archive was verified to be the one that etcd published. */
     public boolean official() {
         return kind == Kind.OFFICIAL;
     }

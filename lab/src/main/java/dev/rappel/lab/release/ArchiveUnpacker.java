@@ -19,15 +19,15 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Unpacks an archive in etcd's layout and trusts nothing in it: files and folders only, all below
- * the one top folder, of bounded size.
+ * Extracts an untrusted archive in etcd's layout. Accepts only regular files and directories under
+ * the expected top-level directory, within size limits.
  *
- * @param limits what an archive may hold at most
+ * @param limits the maximum sizes and entry count
  */
 record ArchiveUnpacker(Limits limits) {
     /**
-     * etcd's largest program has under 40 MB, an archive of three about 70 MB unpacked, with some
-     * dozens of files.
+     * Extraction limits. For scale: etcd's largest binary is under 40 MB, and an archive extracts
+     * to about 70 MB in a few dozen files.
      */
     record Limits(long fileBytes, long allBytes, int entries) {
         static Limits usual() {
@@ -36,33 +36,33 @@ record ArchiveUnpacker(Limits limits) {
     }
 
     /**
-     * Unpacks into an empty folder. What was written before a failure stays; the caller removes it.
+     * Extracts into an empty directory. On failure, the caller must remove any partial output.
      *
-     * @throws Failure when the archive is not one that etcd would publish, or the disk is full
+     * @throws Failure if the archive is not a valid etcd release or the disk is full
      */
     void unpack(Path archive, ReleaseId id, Path into) throws Failure, InterruptedException {
         try (InputStream file = new BufferedInputStream(Files.newInputStream(archive), 1 << 16);
                 InputStream unzipped = new GZIPInputStream(file, 1 << 16);
                 TarArchiveInputStream tar = new TarArchiveInputStream(unzipped)) {
-            long all = 0;
+            long totalBytes = 0;
             int count = 0;
             for (TarArchiveEntry entry = tar.getNextEntry();
                     entry != null;
                     entry = tar.getNextEntry()) {
                 check(archive, id, entry);
                 count++;
-                all += entry.getSize();
-                if (count > limits.entries() || all > limits.allBytes()) {
-                    throw refused(archive, "it unpacks to more than any release of etcd");
+                totalBytes += entry.getSize();
+                if (count > limits.entries() || totalBytes > limits.allBytes()) {
+                    throw refused(archive, "it exceeds the size limits for an etcd release");
                 }
                 extract(archive, tar, entry, into.resolve(entry.getName()));
             }
-            // The compressor's own checksum stands at the very end.
+            // Read to the end so that the gzip checksum is verified.
             unzipped.skip(Long.MAX_VALUE);
         } catch (EOFException e) {
-            throw refused(archive, "it ends too early: it is only a part of an archive").cause(e);
+            throw refused(archive, "it is truncated").cause(e);
         } catch (ZipException e) {
-            throw refused(archive, "it is not a sound .tar.gz: " + e.getMessage()).cause(e);
+            throw refused(archive, "it is not a valid .tar.gz: " + e.getMessage()).cause(e);
         } catch (ClosedByInterruptException e) {
             throw DiskErrorExplainer.of("unpacking", archive, e);
         } catch (IOException | IllegalArgumentException e) {
@@ -72,7 +72,8 @@ record ArchiveUnpacker(Limits limits) {
             Path path = into.resolve(id.topFolder()).resolve(program);
             boolean needed = !program.equals("etcdutl") || id.version().hasEtcdutl();
             if (needed && !Files.isExecutable(path)) {
-                throw refused(archive, "it has no program " + id.topFolder() + "/" + program);
+                throw refused(
+                        archive, "it is missing the executable " + id.topFolder() + "/" + program);
             }
         }
     }
@@ -80,29 +81,29 @@ record ArchiveUnpacker(Limits limits) {
     private void check(Path archive, ReleaseId id, TarArchiveEntry entry) throws Failure {
         String name = entry.getName();
         if (name.startsWith("/")) {
-            throw refused(archive, "it holds an absolute path, " + quoted(name));
+            throw refused(archive, "it contains an absolute path, " + quoted(name));
         }
         String[] segments = name.split("/", -1);
         if (Arrays.asList(segments).contains("..")) {
-            throw refused(archive, "it holds a path that leads out of it, " + quoted(name));
+            throw refused(archive, "it contains a path that escapes the archive, " + quoted(name));
         }
         if (!segments[0].equals(id.topFolder())) {
             throw refused(
                     archive,
-                    "it holds %s, which is not in %s/".formatted(quoted(name), id.topFolder()));
+                    "it contains %s, which is outside %s/".formatted(quoted(name), id.topFolder()));
         }
         if (entry.isSymbolicLink() || entry.isLink()) {
-            throw refused(archive, "it holds a link, " + quoted(name));
+            throw refused(archive, "it contains a link, " + quoted(name));
         }
         if (!isPlain(entry)) {
-            throw refused(archive, "it holds something that is no plain file, " + quoted(name));
+            throw refused(archive, "it contains a special file, " + quoted(name));
         }
         if (entry.getSize() < 0 || entry.getSize() > limits.fileBytes()) {
-            throw refused(archive, quoted(name) + " in it is larger than any file of etcd's");
+            throw refused(archive, quoted(name) + " exceeds the file size limit");
         }
     }
 
-    /** By the flag in the header: {@code isFile} says yes to devices, too. */
+    /** Checks the header flag, because {@code isFile} is also true for devices. */
     private static boolean isPlain(TarArchiveEntry entry) {
         byte flag = entry.getLinkFlag();
         return flag == TarConstants.LF_NORMAL
@@ -118,12 +119,12 @@ record ArchiveUnpacker(Limits limits) {
             return;
         }
         if (Files.exists(target)) {
-            throw refused(archive, "it holds %s twice".formatted(quoted(entry.getName())));
+            throw refused(archive, "it contains %s twice".formatted(quoted(entry.getName())));
         }
         writing(target, () -> Files.createDirectories(target.toAbsolutePath().getParent()));
         boolean program = (entry.getMode() & 0111) != 0;
         byte[] buffer = new byte[1 << 16];
-        // The disk's errors must not be taken for the archive's: each is told at its own place.
+        // Report write errors separately, so that they are not blamed on the archive.
         OutputStream out = opened(target);
         try {
             for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
@@ -163,12 +164,12 @@ record ArchiveUnpacker(Limits limits) {
     }
 
     private static Failure refused(Path archive, String why) {
-        return Failure.of(Failure.Kind.REFUSED, archive.getFileName() + " is not unpacked")
+        return Failure.of(Failure.Kind.REFUSED, "cannot unpack " + archive.getFileName())
                 .why(why)
-                .help("get the archive again from a place that you trust");
+                .help("download the archive again from a trusted source");
     }
 
-    /** Names in archives come from anywhere: shown without control characters, cut to one line. */
+    /** Quotes an untrusted entry name, replacing control characters and truncating it. */
     private static String quoted(String name) {
         String plain = name.replaceAll("\\p{Cntrl}", "?");
         return "`" + (plain.length() > 80 ? plain.substring(0, 79) + "…" : plain) + "`";

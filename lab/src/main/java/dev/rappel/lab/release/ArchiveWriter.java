@@ -17,22 +17,23 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /**
- * Writes an archive in etcd's layout. The same programs give the same bytes: entries are sorted,
- * and nothing of this machine or this moment goes in.
+ * Writes a reproducible archive in etcd's layout: entries are sorted, and owners and timestamps are
+ * fixed.
  */
 final class ArchiveWriter {
-    private static final Instant MOMENT = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant FIXED_MTIME = Instant.parse("2026-01-01T00:00:00Z");
 
     private ArchiveWriter() {}
 
     /**
-     * @param programs the programs by the names that they get
-     * @param readme the text of the archive's {@code README.md}: that it is not etcd's own
+     * @param binaries the binaries, keyed by their name in the archive
+     * @param readme the archive's {@code README.md}, which states that this is not an official
+     *     release
      */
-    static void write(ReleaseId id, Map<String, Path> programs, String readme, Path archive)
+    static void write(ReleaseId id, Map<String, Path> binaries, String readme, Path archive)
             throws IOException {
         GzipParameters gzip = new GzipParameters();
-        // It stays on this machine: quick beats small.
+        // The archive stays local, so favour speed over size.
         gzip.setCompressionLevel(Deflater.BEST_SPEED);
         try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(archive));
                 OutputStream packed = new GzipCompressorOutputStream(file, gzip);
@@ -44,11 +45,11 @@ final class ArchiveWriter {
             tar.putArchiveEntry(text);
             tar.write(bytes);
             tar.closeArchiveEntry();
-            for (Map.Entry<String, Path> program : new TreeMap<>(programs).entrySet()) {
-                TarArchiveEntry entry = entry(id.topFolder() + "/" + program.getKey(), 0755);
-                entry.setSize(Files.size(program.getValue()));
+            for (Map.Entry<String, Path> binary : new TreeMap<>(binaries).entrySet()) {
+                TarArchiveEntry entry = entry(id.topFolder() + "/" + binary.getKey(), 0755);
+                entry.setSize(Files.size(binary.getValue()));
                 tar.putArchiveEntry(entry);
-                Files.copy(program.getValue(), tar);
+                Files.copy(binary.getValue(), tar);
                 tar.closeArchiveEntry();
             }
         }
@@ -59,12 +60,13 @@ final class ArchiveWriter {
         entry.setMode(mode);
         entry.setIds(0, 0);
         entry.setNames("root", "root");
-        entry.setModTime(FileTime.from(MOMENT));
+        entry.setModTime(FileTime.from(FIXED_MTIME));
         return entry;
     }
 
-    private static void put(TarArchiveOutputStream tar, TarArchiveEntry folder) throws IOException {
-        tar.putArchiveEntry(folder);
+    private static void put(TarArchiveOutputStream tar, TarArchiveEntry directory)
+            throws IOException {
+        tar.putArchiveEntry(directory);
         tar.closeArchiveEntry();
     }
 }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A file {@code SHA256SUMS}, as {@code sha256sum} writes it: SHA-256 in hex by file name. */
+/** A {@code SHA256SUMS} file in {@code sha256sum} format: hex digests by file name. */
 record ChecksumFile(Map<String, String> byName) {
     private static final Pattern LINE =
             Pattern.compile("\\s*([0-9a-fA-F]{64})[ \\t]+\\*?(\\S+)\\s*");
@@ -20,7 +20,7 @@ record ChecksumFile(Map<String, String> byName) {
         byName = Map.copyOf(byName);
     }
 
-    /** Lines of another form are passed over: they can vouch for nothing. */
+    /** Parses the content, ignoring malformed lines. */
     static ChecksumFile parse(String text) {
         Map<String, String> found = new TreeMap<>();
         for (String line : text.lines().toList()) {
@@ -32,7 +32,7 @@ record ChecksumFile(Map<String, String> byName) {
         return new ChecksumFile(found);
     }
 
-    /** Reads the file; gives an empty one where there is no file. */
+    /** Reads the file, treating a missing file as empty. */
     static ChecksumFile read(Path file) throws IOException {
         return Files.exists(file) ? parse(Files.readString(file)) : new ChecksumFile(Map.of());
     }
@@ -47,7 +47,7 @@ record ChecksumFile(Map<String, String> byName) {
         return new ChecksumFile(more);
     }
 
-    /** Replaces the file whole; a reader sees the old one or the new one. */
+    /** Replaces the file atomically. */
     void write(Path file) throws IOException {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(byName)

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * etcd 3.4.23 from Debian 12's packages {@code etcd-server} and {@code etcd-client}: downloaded and
- * checked by apt, unpacked, never installed. It needs glibc 2.34 or newer where it runs.
+ * Repacks etcd 3.4.23 from Debian 12's {@code etcd-server} and {@code etcd-client} packages, which
+ * apt downloads and verifies but never installs. The binaries require glibc 2.34 or newer.
  *
- * @param deadline for each call of apt or dpkg
+ * @param deadline the timeout for each apt or dpkg call
  */
 record DebianReleaseSource(Duration deadline) implements ReleaseSource {
     static final EtcdVersion VERSION = new EtcdVersion(3, 4, 23);
@@ -32,24 +32,24 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
     public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
             throws Failure, InterruptedException {
         if (!id.version().equals(VERSION)) {
-            return new Outcome.Absent("they have " + VERSION + " only");
+            return new Outcome.Absent("only " + VERSION + " is available");
         }
         try {
             LocalCommand.of("apt-get", "--version").within(deadline).run();
             LocalCommand.of("dpkg-deb", "--version").within(deadline).run();
-        } catch (Failure noProgram) {
-            return new Outcome.Absent("this machine has no apt-get and dpkg-deb");
+        } catch (Failure notInstalled) {
+            return new Outcome.Absent("apt-get or dpkg-deb is not installed");
         }
         try {
             Path packages = Files.createDirectories(work.resolve("packages"));
             step.now("apt-get download etcd-server etcd-client");
             LocalCommand.Result result = apt(packages, List.of(), download(id)).run();
             if (!result.ok()) {
-                step.now("apt-get update, into a folder of its own");
-                List<String> own = ownLists(work.resolve("apt"));
-                apt(packages, own, List.of("update")).run();
+                step.now("apt-get update, into a temporary directory");
+                List<String> listOptions = privateListOptions(work.resolve("apt"));
+                apt(packages, listOptions, List.of("update")).run();
                 step.now("apt-get download etcd-server etcd-client");
-                result = apt(packages, own, download(id)).run();
+                result = apt(packages, listOptions, download(id)).run();
             }
             return result.ok()
                     ? repack(id, packages, work, step)
@@ -60,10 +60,10 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     /**
-     * Options by which apt keeps package lists of its own, for a machine that has none or old ones:
-     * nothing of the machine is changed, and one need not be root.
+     * Returns options that make apt use private package lists, for machines whose lists are missing
+     * or stale. This needs no root and does not modify the machine.
      */
-    private static List<String> ownLists(Path apt) throws IOException {
+    private static List<String> privateListOptions(Path apt) throws IOException {
         Path lists = apt.resolve("lists");
         Path cache = apt.resolve("cache");
         Files.createDirectories(lists.resolve("partial"));
@@ -120,13 +120,13 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
         return List.of("download", "etcd-server" + suffix, "etcd-client" + suffix);
     }
 
-    private LocalCommand apt(Path folder, List<String> options, List<String> words) {
+    private LocalCommand apt(Path directory, List<String> options, List<String> args) {
         List<String> all =
                 new ArrayList<>(
                         List.of(
                                 "apt-get",
                                 "-q",
-                                // As root apt would hand the download to a user who may not write
+                                // As root, apt would drop privileges to a user that cannot write
                                 // here.
                                 "-o",
                                 "APT::Sandbox::User=root",
@@ -137,8 +137,8 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
                                 "-o",
                                 "Acquire::http::Timeout=15"));
         all.addAll(options);
-        all.addAll(words);
-        return LocalCommand.of(all).in(folder).within(deadline).with("LC_ALL", "C");
+        all.addAll(args);
+        return LocalCommand.of(all).in(directory).within(deadline).with("LC_ALL", "C");
     }
 
     private static Outcome failed(List<String> lines, Path work) throws Failure {

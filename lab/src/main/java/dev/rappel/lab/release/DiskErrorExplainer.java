@@ -12,55 +12,55 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Turns an error of this machine's file system into a failure. */
+/** Converts local file system errors to failures. */
 final class DiskErrorExplainer {
-    private static final String FREE_SOME =
-            "free some, or name a folder elsewhere with RAPPEL_CACHE=/some/folder";
+    private static final String DISK_FULL_HELP =
+            "free up space, or use another disk with RAPPEL_CACHE=/some/directory";
 
     private DiskErrorExplainer() {}
 
     /**
-     * The failure for an error while {@code doing} ("unpacking …") below {@code place}.
+     * Returns the failure for an error during an operation ("unpacking …") on a path.
      *
-     * @throws InterruptedException when the error is only how this thread's interruption shows
+     * @throws InterruptedException if the error was caused by an interrupt
      */
-    static Failure of(String doing, Path place, IOException e) throws InterruptedException {
+    static Failure of(String operation, Path path, IOException e) throws InterruptedException {
         if (e instanceof ClosedByInterruptException || e instanceof FileLockInterruptionException) {
-            // Ctrl-C reaches a thread that reads or writes in this guise.
+            // This is how Ctrl-C surfaces in a thread that is blocked on I/O.
             Thread.interrupted();
             throw new InterruptedException();
         }
-        return uninterrupted(doing, place, e);
+        return uninterrupted(operation, path, e);
     }
 
-    /** The same where the thread's interruption cannot be the cause. */
-    static Failure uninterrupted(String doing, Path place, IOException e) {
+    /** Like {@link #of}, for errors that cannot be caused by an interrupt. */
+    static Failure uninterrupted(String operation, Path path, IOException e) {
         if (isFull(String.valueOf(e.getMessage()))) {
-            return full(doing, place).cause(e);
+            return full(operation, path).cause(e);
         }
-        Failure failure = Failure.of(Failure.Kind.FAILED, doing + " did not succeed").cause(e);
+        Failure failure = Failure.of(Failure.Kind.FAILED, operation + " failed").cause(e);
         return switch (e) {
             case AccessDeniedException denied ->
-                    failure.why("no permission for " + denied.getFile())
-                            .help("see to its owner and mode, or set RAPPEL_CACHE=/some/folder");
+                    failure.why("permission denied: " + denied.getFile())
+                            .help("check its owner and mode, or set RAPPEL_CACHE=/some/directory");
             case NoSuchFileException missing ->
-                    failure.why(missing.getFile() + " went away meanwhile");
+                    failure.why(missing.getFile() + " no longer exists");
             case FileSystemException known -> failure.why(String.valueOf(known.getMessage()));
             default -> failure.why(String.valueOf(e.getMessage()));
         };
     }
 
-    /** The failure for a program that found the disk full, where its last lines say so. */
-    static Optional<Failure> in(List<String> lines, String doing, Path place) {
+    /** Returns a disk-full failure if a command's last output lines indicate one. */
+    static Optional<Failure> in(List<String> lines, String operation, Path path) {
         return lines.stream().anyMatch(DiskErrorExplainer::isFull)
-                ? Optional.of(full(doing, place))
+                ? Optional.of(full(operation, path))
                 : Optional.empty();
     }
 
-    private static Failure full(String doing, Path place) {
-        return Failure.of(Failure.Kind.FAILED, doing + " did not succeed")
-                .why("no space is left where " + place + " is")
-                .help(FREE_SOME);
+    private static Failure full(String operation, Path path) {
+        return Failure.of(Failure.Kind.FAILED, operation + " failed")
+                .why("no space left on the file system of " + path)
+                .help(DISK_FULL_HELP);
     }
 
     private static boolean isFull(String message) {

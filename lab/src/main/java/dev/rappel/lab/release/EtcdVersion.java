@@ -5,16 +5,18 @@ import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A released version of etcd; all three numbers, because each patch is an archive of its own. */
+/**
+ * An etcd release version. The patch number is required, because each patch has its own archive.
+ */
 public record EtcdVersion(int major, int minor, int patch) implements Comparable<EtcdVersion> {
     private static final Pattern FORM =
             Pattern.compile("v?(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})\\.(0|[1-9]\\d{0,3})");
     private static final Pattern MINOR_ONLY = Pattern.compile("v?\\d{1,4}\\.\\d{1,4}");
 
     /**
-     * Reads {@code 3.7.1} or {@code v3.7.1}.
+     * Parses {@code 3.7.1} or {@code v3.7.1}.
      *
-     * @throws Failure (usage) for any other form; etcd's alphas and release candidates are such
+     * @throws Failure USAGE for any other format, including alphas and release candidates
      */
     public static EtcdVersion parse(String text) throws Failure {
         Matcher numbers = FORM.matcher(text);
@@ -24,24 +26,24 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
                     Integer.parseInt(numbers.group(2)),
                     Integer.parseInt(numbers.group(3)));
         }
-        Failure wrong =
-                Failure.of(Failure.Kind.USAGE, "`" + text + "` is not a version of etcd")
-                        .help("write all three numbers, such as 3.7.1");
+        Failure invalid =
+                Failure.of(Failure.Kind.USAGE, "`" + text + "` is not a valid etcd version")
+                        .help("use major.minor.patch, such as 3.7.1");
         if (MINOR_ONLY.matcher(text).matches()) {
-            throw wrong.why("it names a minor, and each patch is a release of its own");
+            throw invalid.why("the patch number is missing");
         }
         if (text.contains("-") || text.contains("+")) {
-            throw wrong.why("the lab runs releases, no alphas and no release candidates");
+            throw invalid.why("the lab does not support alphas or release candidates");
         }
-        throw wrong;
+        throw invalid;
     }
 
-    /** The minor that this is a patch of: {@code 3.7}. */
+    /** Returns the minor version, such as {@code 3.7}. */
     public String minorLine() {
         return major + "." + minor;
     }
 
-    /** Whether releases of this version hold {@code etcdutl}; those from 3.5 do. */
+    /** Whether this release includes {@code etcdutl}, which was added in 3.5. */
     public boolean hasEtcdutl() {
         return major > 3 || (major == 3 && minor >= 5);
     }

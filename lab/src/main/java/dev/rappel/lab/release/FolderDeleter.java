@@ -8,11 +8,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** A folder with all that is in it. */
+/** Deletes directories recursively. */
 final class FolderDeleter {
     private FolderDeleter() {}
 
-    /** Removes it; links are removed and not followed. Nothing to remove is fine. */
+    /** Deletes the directory if it exists, without following symlinks. */
     static void delete(Path root) throws IOException {
         if (!Files.exists(root)) {
             return;
@@ -29,11 +29,11 @@ final class FolderDeleter {
 
                     @Override
                     public FileVisitResult postVisitDirectory(
-                            Path folder, @Nullable IOException error) throws IOException {
+                            Path directory, @Nullable IOException error) throws IOException {
                         if (error != null) {
                             throw error;
                         }
-                        Files.delete(folder);
+                        Files.delete(directory);
                         return FileVisitResult.CONTINUE;
                     }
                 });

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A folder of archives that the user named. Each archive lies beside a {@code SHA256SUMS}, either
- * in the folder itself or in a folder of its version, {@code v3.7.1}.
+ * A user-specified directory of archives. Each archive is next to a {@code SHA256SUMS}, either at
+ * the top level or in a version subdirectory such as {@code v3.7.1}.
  */
 record FolderReleaseSource(Path folder) implements ReleaseSource {
     @Override
@@ -22,18 +22,18 @@ record FolderReleaseSource(Path folder) implements ReleaseSource {
     public Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
             throws Failure, InterruptedException {
         if (!Files.isDirectory(folder)) {
-            throw Failure.of(Failure.Kind.USAGE, "RAPPEL_RELEASES names no folder")
+            throw Failure.of(Failure.Kind.USAGE, "RAPPEL_RELEASES is not a directory")
                     .why(folder + (Files.exists(folder) ? " is a file" : " does not exist"))
-                    .help("name a folder of etcd's archives, or the URL of a mirror, or unset it");
+                    .help("set it to a directory of etcd archives or a mirror URL, or unset it");
         }
         Optional<Path> archive = archive(folder, id);
         if (archive.isEmpty()) {
             return new Outcome.Absent(
-                    "there is no %s, nor %s/%s"
+                    "found neither %s nor %s/%s"
                             .formatted(id.archiveName(), id.versionFolder(), id.archiveName()));
         }
         step.now("copying " + archive.get());
-        String promised = promised(archive.get());
+        String expectedSha256 = promised(archive.get());
         Path copy = work.resolve(id.archiveName());
         try {
             Files.copy(archive.get(), copy);
@@ -42,12 +42,12 @@ record FolderReleaseSource(Path folder) implements ReleaseSource {
         }
         return new Outcome.Found(
                 copy,
-                promised,
+                expectedSha256,
                 new ArchiveOrigin(
                         ArchiveOrigin.Kind.FOLDER, archive.get().resolveSibling("").toString()));
     }
 
-    /** The place of the archive in a folder of either layout. */
+    /** Finds the archive in either directory layout. */
     static Optional<Path> archive(Path folder, ReleaseId id) {
         return List.of(folder.resolve(id.versionFolder()), folder).stream()
                 .map(f -> f.resolve(id.archiveName()))
@@ -55,7 +55,7 @@ record FolderReleaseSource(Path folder) implements ReleaseSource {
                 .findFirst();
     }
 
-    /** The checksum that the file beside an archive gives for it. */
+    /** Returns the archive's expected checksum from the adjacent checksum file. */
     static String promised(Path archive) throws Failure, InterruptedException {
         Path digests = archive.resolveSibling(ReleaseId.SUMS);
         String name = archive.getFileName().toString();
@@ -67,11 +67,11 @@ record FolderReleaseSource(Path folder) implements ReleaseSource {
         } catch (IOException e) {
             throw DiskErrorExplainer.of("reading " + digests, digests, e);
         }
-        throw Failure.of(Failure.Kind.REFUSED, archive + " cannot be checked")
+        throw Failure.of(Failure.Kind.REFUSED, archive + " cannot be verified")
                 .why(
                         Files.exists(digests)
-                                ? digests + " has no line for it"
-                                : "there is no " + ReleaseId.SUMS + " beside it")
-                .help("put the %s that was published with it beside it".formatted(ReleaseId.SUMS));
+                                ? digests + " has no entry for it"
+                                : "there is no " + ReleaseId.SUMS + " in its directory")
+                .help("copy the release's %s into the same directory".formatted(ReleaseId.SUMS));
     }
 }

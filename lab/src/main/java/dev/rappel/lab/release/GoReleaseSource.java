@@ -15,13 +15,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A build from etcd's published Go modules with the machine's {@code go}.
+ * Builds etcd from its published Go modules with the local {@code go}.
  *
- * <p>For each version there is a {@code go.mod} and a {@code go.sum} among the resources, which pin
- * every module by content; a module that differs stops the build. etcd publishes modules that can
- * be built this way from 3.5 on.
+ * <p>The resources contain a {@code go.mod} and {@code go.sum} per version, which pin every module
+ * by hash; a mismatch fails the build. This works for etcd 3.5 and later.
  *
- * @param deadline for each of the calls of {@code go}
+ * @param deadline the timeout for each {@code go} call
  */
 record GoReleaseSource(Duration deadline) implements ReleaseSource {
     /** The versions that have a {@code go.mod} here, oldest first. */
@@ -36,8 +35,8 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
                     new EtcdVersion(3, 7, 4),
                     new EtcdVersion(3, 7, 5));
 
-    /** The programs by their names, with the folder of etcd's sources that each is made from. */
-    private static final Map<String, String> PROGRAMS =
+    /** Maps each binary to the etcd source directory that it is built from. */
+    private static final Map<String, String> BINARIES =
             Map.of("etcd", "server", "etcdctl", "etcdctl", "etcdutl", "etcdutl");
 
     @Override
@@ -104,27 +103,30 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     private static List<String> build(Path out) {
-        List<String> words =
+        List<String> args =
                 new ArrayList<>(
                         List.of("build", "-v", "-trimpath", "-ldflags=-s -w", "-o", out + "/"));
-        PROGRAMS.values().stream()
+        BINARIES.values().stream()
                 .sorted()
-                .map(folder -> "go.etcd.io/etcd/" + folder + "/v3")
-                .forEach(words::add);
-        return words;
+                .map(directory -> "go.etcd.io/etcd/" + directory + "/v3")
+                .forEach(args::add);
+        return args;
     }
 
-    /** {@code go build} names a program by its folder: etcd itself is "server". */
+    /** {@code go build} names each binary after its directory, so etcd itself is "server". */
     private static Map<String, Path> programs(Path out) {
         Map<String, Path> programs = new LinkedHashMap<>();
-        PROGRAMS.forEach((name, folder) -> programs.put(name, out.resolve(folder)));
+        BINARIES.forEach((name, directory) -> programs.put(name, out.resolve(directory)));
         return programs;
     }
 
-    /** A call of Go with its own caches inside the work folder: nothing is left outside it. */
-    private static LocalCommand go(Path caches, List<String> words) {
+    /**
+     * Builds a {@code go} command whose caches are inside the work directory, so that it leaves
+     * nothing elsewhere.
+     */
+    private static LocalCommand go(Path caches, List<String> args) {
         List<String> all = new ArrayList<>(List.of("go"));
-        all.addAll(words);
+        all.addAll(args);
         return LocalCommand.of(all)
                 .with("GOMODCACHE", caches.resolve("modules").toString())
                 .with("GOCACHE", caches.resolve("build").toString())
@@ -132,12 +134,14 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     /**
-     * The machine's go.
+     * The local Go toolchain.
      *
-     * @param cache the folder of modules that the user has already
+     * @param cache the user's existing module cache
      */
     private record Toolchain(String version, String proxy, String cache) {
-        /** The user's own modules first: with them no network is needed. */
+        /**
+         * Returns a GOPROXY that tries the user's module cache first, which allows offline builds.
+         */
         String proxyWithCache() {
             Path downloads = Path.of(cache, "cache", "download");
             return Files.isDirectory(downloads) ? downloads.toUri() + "," + proxy : proxy;
@@ -162,8 +166,8 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
                             .in(work)
                             .within(Duration.ofMinutes(1))
                             .run();
-        } catch (Failure noProgram) {
-            throw new NoGo("there is no `go` on the PATH");
+        } catch (Failure notInstalled) {
+            throw new NoGo("`go` was not found on the PATH");
         }
         List<String> lines = result.out().lines().toList();
         if (!result.ok() || lines.size() < 3) {

@@ -21,67 +21,65 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /**
- * One file over HTTP, into a file. Bytes that stop coming, or never come, end it; so does an answer
- * that is too long. A redirect is followed, though never from https to plain http.
+ * Downloads one file over HTTP. Aborts if the response never starts, stalls or is too large.
+ * Follows redirects, except from HTTPS to HTTP.
  */
 final class HttpDownload implements AutoCloseable {
-    private static final int REDIRECTS = 5;
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final int MAX_REDIRECTS = 5;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final HttpClient client;
-    private final ReleaseTimeouts deadlines;
+    private final ReleaseTimeouts timeouts;
 
-    HttpDownload(ReleaseTimeouts deadlines) {
-        this.deadlines = deadlines;
+    HttpDownload(ReleaseTimeouts timeouts) {
+        this.timeouts = timeouts;
         this.client =
                 HttpClient.newBuilder()
-                        .connectTimeout(deadlines.connect())
+                        .connectTimeout(timeouts.connect())
                         .followRedirects(HttpClient.Redirect.NEVER)
                         .build();
     }
 
     /** The result of the download. */
     sealed interface Result {
-        /** The file is whole, as far as HTTP can tell. */
+        /** The download completed at the HTTP level. */
         record Done() implements Result {}
 
-        /** The server says that it has no such file. */
+        /** The server reported that the file does not exist. */
         record NotThere() implements Result {}
 
-        /** The file did not come, for this reason. */
+        /** The download failed. */
         record Trouble(String reason) implements Result {}
     }
 
     /**
-     * Downloads into a new file. On anything but {@link Result.Done} the file's content is not to
-     * be used.
+     * Downloads to a new file, whose content is valid only if the result is {@link Result.Done}.
      *
-     * @param authorization the value of that header, sent to the first server only
-     * @param most the bytes that are too many
+     * @param authorization the Authorization header, sent only to the original server
+     * @param maxBytes the size limit in bytes
      */
     Result get(
             URI from,
             Optional<String> authorization,
             Path to,
-            long most,
+            long maxBytes,
             ProgressListener.Step step)
             throws Failure, InterruptedException {
         URI uri = from;
-        for (int hop = 0; hop <= REDIRECTS; hop++) {
+        for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
             HttpRequest.Builder request = HttpRequest.newBuilder(uri).GET();
             if (isSameServer(uri, from)) {
                 authorization.ifPresent(a -> request.header("Authorization", a));
             }
-            Answer answer = ask(request.build(), to, most, step);
+            Answer answer = send(request.build(), to, maxBytes, step);
             switch (answer) {
                 case Answer.Ended ended -> {
                     return ended.result();
                 }
-                case Answer.Elsewhere elsewhere -> {
-                    Optional<URI> next = next(uri, elsewhere.location());
+                case Answer.Elsewhere redirect -> {
+                    Optional<URI> next = next(uri, redirect.location());
                     if (next.isEmpty()) {
-                        return new Result.Trouble(
-                                shown(uri) + " redirects to something that is no web address");
+                        return new Result.Trouble(shown(uri) + " redirects to an invalid URL");
                     }
                     if (!mayFollow(uri, next.get())) {
                         return new Result.Trouble(
@@ -92,7 +90,7 @@ final class HttpDownload implements AutoCloseable {
                 }
             }
         }
-        return new Result.Trouble(shown(from) + " redirects more than " + REDIRECTS + " times");
+        return new Result.Trouble(shown(from) + " redirects more than " + MAX_REDIRECTS + " times");
     }
 
     private sealed interface Answer {
@@ -101,13 +99,13 @@ final class HttpDownload implements AutoCloseable {
         record Elsewhere(String location) implements Answer {}
     }
 
-    private Answer ask(HttpRequest request, Path to, long most, ProgressListener.Step step)
+    private Answer send(HttpRequest request, Path to, long maxBytes, ProgressListener.Step step)
             throws Failure, InterruptedException {
         String host = shown(request.uri());
-        try (OngoingDownload file = new OngoingDownload(to, most)) {
+        try (OngoingDownload file = new OngoingDownload(to, maxBytes)) {
             CompletableFuture<HttpResponse<Void>> answer = client.sendAsync(request, file::handler);
             try {
-                HttpResponse<Void> response = awaited(answer, file, host, step);
+                HttpResponse<Void> response = awaitResponse(answer, file, host, step);
                 return answer(response, host);
             } finally {
                 answer.cancel(true);
@@ -126,8 +124,8 @@ final class HttpDownload implements AutoCloseable {
             case 301, 302, 303, 307, 308 ->
                     new Answer.Elsewhere(response.headers().firstValue("Location").orElse(""));
             case 404, 410 -> new Answer.Ended(new Result.NotThere());
-            case 401, 403 -> trouble(host + " refuses the login (HTTP " + status + ")");
-            default -> trouble(host + " answers HTTP " + status);
+            case 401, 403 -> trouble(host + " denied access (HTTP " + status + ")");
+            default -> trouble(host + " returned HTTP " + status);
         };
     }
 
@@ -135,7 +133,7 @@ final class HttpDownload implements AutoCloseable {
         return new Answer.Ended(new Result.Trouble(reason));
     }
 
-    /** The server, or the way to it, failed. */
+    /** A server or network failure. */
     private static final class Gone extends Exception {
         private static final long serialVersionUID = 1L;
         private final String reason;
@@ -146,7 +144,7 @@ final class HttpDownload implements AutoCloseable {
         }
     }
 
-    private HttpResponse<Void> awaited(
+    private HttpResponse<Void> awaitResponse(
             CompletableFuture<HttpResponse<Void>> answer,
             OngoingDownload file,
             String host,
@@ -154,66 +152,71 @@ final class HttpDownload implements AutoCloseable {
             throws Gone, Failure, InterruptedException {
         while (true) {
             try {
-                return answer.get(LOOK.toNanos(), TimeUnit.NANOSECONDS);
+                return answer.get(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 Duration silent = file.silence();
-                if (!file.hasBegun() && silent.compareTo(deadlines.answer()) > 0) {
-                    throw new Gone(host + " does not answer within " + seconds(deadlines.answer()));
+                if (!file.hasBegun() && silent.compareTo(timeouts.answer()) > 0) {
+                    throw new Gone(host + " did not respond within " + seconds(timeouts.answer()));
                 }
-                if (file.hasBegun() && silent.compareTo(deadlines.stall()) > 0) {
+                if (file.hasBegun() && silent.compareTo(timeouts.stall()) > 0) {
                     throw new Gone(
                             "%s sent nothing for %s after %s"
-                                    .formatted(host, seconds(deadlines.stall()), file.progress()));
+                                    .formatted(host, seconds(timeouts.stall()), file.progress()));
                 }
                 if (file.hasBegun()) {
                     step.now(file.progress() + " from " + host);
                 }
             } catch (ExecutionException e) {
-                throw gone(e, file, host);
+                throw classify(e, file, host);
             }
         }
     }
 
-    private Gone gone(ExecutionException e, OngoingDownload file, String host) throws Failure {
+    private Gone classify(ExecutionException e, OngoingDownload file, String host) throws Failure {
         String last = "";
         boolean isRefused = false;
         for (Throwable t = e.getCause(); t != null; t = t.getCause()) {
             switch (t) {
                 case OngoingDownload.TooLong tooLong -> {
-                    return new Gone(host + " sends more than any release of etcd has");
+                    return new Gone(host + " sent more data than the size limit allows");
                 }
                 case OngoingDownload.NotWritten disk ->
                         throw DiskErrorExplainer.uninterrupted(
                                 "downloading", file.path(), disk.error);
                 case HttpConnectTimeoutException late -> {
                     return new Gone(
-                            host + " takes no connection within " + seconds(deadlines.connect()));
+                            host
+                                    + " did not accept a connection within "
+                                    + seconds(timeouts.connect()));
                 }
                 case UnresolvedAddressException unknown -> {
-                    return new Gone("the name " + host + " cannot be looked up");
+                    return new Gone("cannot resolve " + host);
                 }
-                // A name that cannot be looked up comes as its cause.
+                // Keep looking: a DNS failure appears as the cause of this exception.
                 case ConnectException refused -> isRefused = true;
                 case SSLException tls -> {
-                    return new Gone("no trusted TLS with " + host + ": " + tls.getMessage());
+                    return new Gone("TLS failed with " + host + ": " + tls.getMessage());
                 }
                 default -> last = String.valueOf(t.getMessage());
             }
         }
         if (isRefused) {
-            return new Gone(host + " takes no connection");
+            return new Gone(host + " refused the connection");
         }
         return new Gone(
                 file.hasBegun()
-                        ? host + " broke off after " + file.progress()
-                        : host + " does not answer: " + last);
+                        ? host + " closed the connection after " + file.progress()
+                        : host + " did not respond: " + last);
     }
 
     private static String seconds(Duration limit) {
         return limit.toMillis() < 1000 ? limit.toMillis() + " ms" : limit.toSeconds() + " s";
     }
 
-    /** The server, and no more: a path may carry a signature, a user info a password. */
+    /**
+     * Returns only host and port, because the path may contain a signature and the user info a
+     * password.
+     */
     static String shown(URI uri) {
         return uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort());
     }
@@ -234,7 +237,7 @@ final class HttpDownload implements AutoCloseable {
         return shown(a).equalsIgnoreCase(shown(b)) && a.getScheme().equalsIgnoreCase(b.getScheme());
     }
 
-    /** Whether a redirect may be followed: from TLS to plain text only on this machine. */
+    /** Whether a redirect may be followed. HTTPS to HTTP is allowed only for loopback targets. */
     static boolean mayFollow(URI from, URI to) {
         return !from.getScheme().equalsIgnoreCase("https")
                 || to.getScheme().equalsIgnoreCase("https")
@@ -248,7 +251,7 @@ final class HttpDownload implements AutoCloseable {
                 || host.equals("[::1]");
     }
 
-    /** Ends what is still under way. */
+    /** Aborts any requests in flight. */
     @Override
     public void close() {
         client.shutdownNow();

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A web server with etcd's archives, either all in one folder with one {@code SHA256SUMS}, or in a
- * folder for each version, as etcd's own releases are.
+ * A web server with etcd archives, either in one directory with a single {@code SHA256SUMS}, or in
+ * one directory per version like the official releases.
  *
- * @param name in words for people, without anything secret
- * @param base the folder; a user and password in it are sent as such and shown nowhere
- * @param kind what to call an archive that comes from here
+ * @param name a display name without credentials
+ * @param base the base URL; credentials in it are sent as basic authentication and never displayed
+ * @param kind the origin recorded for archives from this source
  */
 record MirrorReleaseSource(
         String name, URI base, ArchiveOrigin.Kind kind, ReleaseTimeouts deadlines)
@@ -24,12 +24,12 @@ record MirrorReleaseSource(
     /** The address at which etcd publishes its releases. */
     static final URI ETCD = URI.create("https://github.com/etcd-io/etcd/releases/download");
 
-    private static final long SUMS_AT_MOST = 1 << 20;
-    private static final long ARCHIVE_AT_MOST = 512 << 20;
+    private static final long MAX_SUMS_BYTES = 1 << 20;
+    private static final long MAX_ARCHIVE_BYTES = 512 << 20;
 
     static MirrorReleaseSource ofEtcd(URI base, ReleaseTimeouts deadlines) {
         return new MirrorReleaseSource(
-                "etcd's own downloads (" + HttpDownload.shown(base) + ")",
+                "etcd's official downloads (" + HttpDownload.shown(base) + ")",
                 base,
                 ArchiveOrigin.Kind.OFFICIAL,
                 deadlines);
@@ -49,26 +49,28 @@ record MirrorReleaseSource(
         try (HttpDownload download = new HttpDownload(deadlines)) {
             boolean perVersionOnly = kind == ArchiveOrigin.Kind.OFFICIAL;
             String reason = "it has no " + id.archiveName() + " (HTTP 404)";
-            for (String folder : List.of(id.versionFolder() + "/", "")) {
-                if (folder.isEmpty() && perVersionOnly) {
+            for (String directory : List.of(id.versionFolder() + "/", "")) {
+                if (directory.isEmpty() && perVersionOnly) {
                     break;
                 }
                 step.now(HttpDownload.shown(base));
                 Path digests = work.resolve(ReleaseId.SUMS);
-                HttpDownload.Result result = get(download, folder + ReleaseId.SUMS, digests, step);
+                HttpDownload.Result result =
+                        get(download, directory + ReleaseId.SUMS, digests, step);
                 if (result instanceof HttpDownload.Result.Trouble(String trouble)) {
                     return new Outcome.Absent(trouble);
                 }
                 if (result instanceof HttpDownload.Result.NotThere) {
                     continue;
                 }
-                Optional<String> promised = ChecksumFile.read(digests).of(id.archiveName());
-                if (promised.isEmpty()) {
+                Optional<String> expectedSha256 = ChecksumFile.read(digests).of(id.archiveName());
+                if (expectedSha256.isEmpty()) {
                     reason =
-                            "its %s has no line for %s".formatted(ReleaseId.SUMS, id.archiveName());
+                            "its %s has no entry for %s"
+                                    .formatted(ReleaseId.SUMS, id.archiveName());
                     continue;
                 }
-                return archive(download, id, folder, promised.get(), work, step);
+                return archive(download, id, directory, expectedSha256.get(), work, step);
             }
             return new Outcome.Absent(reason);
         } catch (IOException e) {
@@ -79,18 +81,21 @@ record MirrorReleaseSource(
     private Outcome archive(
             HttpDownload download,
             ReleaseId id,
-            String folder,
-            String promised,
+            String directory,
+            String expectedSha256,
             Path work,
             ProgressListener.Step step)
             throws Failure, InterruptedException {
         Path archive = work.resolve(id.archiveName());
-        return switch (get(download, folder + id.archiveName(), archive, step)) {
+        return switch (get(download, directory + id.archiveName(), archive, step)) {
             case HttpDownload.Result.Done done ->
-                    new Outcome.Found(archive, promised, new ArchiveOrigin(kind, plain(folder)));
+                    new Outcome.Found(
+                            archive,
+                            expectedSha256,
+                            new ArchiveOrigin(kind, urlWithoutCredentials(directory)));
             case HttpDownload.Result.NotThere notThere ->
                     new Outcome.Absent(
-                            "it lists %s and does not have it (HTTP 404)"
+                            "it lists %s, but the file is missing (HTTP 404)"
                                     .formatted(id.archiveName()));
             case HttpDownload.Result.Trouble trouble -> new Outcome.Absent(trouble.reason());
         };
@@ -99,12 +104,13 @@ record MirrorReleaseSource(
     private HttpDownload.Result get(
             HttpDownload download, String path, Path to, ProgressListener.Step step)
             throws Failure, InterruptedException {
-        long most = path.endsWith(ReleaseId.SUMS) ? SUMS_AT_MOST : ARCHIVE_AT_MOST;
-        return download.get(URI.create(plain(path)), authorization(), to, most, step);
+        long maxBytes = path.endsWith(ReleaseId.SUMS) ? MAX_SUMS_BYTES : MAX_ARCHIVE_BYTES;
+        return download.get(
+                URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step);
     }
 
-    /** The address below this mirror, without user and password. */
-    private String plain(String path) {
+    /** Returns the URL of a path on this mirror, without credentials. */
+    private String urlWithoutCredentials(String path) {
         String authority = HttpDownload.shown(base);
         String root = base.getRawPath() == null ? "" : base.getRawPath().replaceFirst("/+$", "");
         return base.getScheme() + "://" + authority + root + "/" + path;

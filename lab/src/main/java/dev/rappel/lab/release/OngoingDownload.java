@@ -11,21 +11,21 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A file that is being received: what came so far, and how long ago. Bytes come on the HTTP
- * client's threads, questions from another.
+ * Writes a download to a file and tracks its size and the time of the last data. Written by the
+ * HTTP client's threads and polled from another.
  */
 final class OngoingDownload implements AutoCloseable {
     private final Path path;
-    private final long most;
+    private final long maxBytes;
     private final FileChannel file;
     private final AtomicLong received = new AtomicLong();
     private final AtomicLong lastNanos = new AtomicLong(System.nanoTime());
     private final AtomicLong expected = new AtomicLong(-1);
     private volatile boolean begun;
 
-    OngoingDownload(Path path, long most) throws IOException {
+    OngoingDownload(Path path, long maxBytes) throws IOException {
         this.path = path;
-        this.most = most;
+        this.maxBytes = maxBytes;
         this.file =
                 FileChannel.open(
                         path,
@@ -34,7 +34,7 @@ final class OngoingDownload implements AutoCloseable {
                         StandardOpenOption.WRITE);
     }
 
-    /** The disk did not take what came. */
+    /** Writing to disk failed. */
     static final class NotWritten extends RuntimeException {
         private static final long serialVersionUID = 1L;
         final IOException error;
@@ -45,7 +45,7 @@ final class OngoingDownload implements AutoCloseable {
         }
     }
 
-    /** More came than may come. */
+    /** The response exceeded the size limit. */
     static final class TooLong extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -62,7 +62,7 @@ final class OngoingDownload implements AutoCloseable {
     }
 
     private void add(byte[] bytes) {
-        if (received.addAndGet(bytes.length) > most) {
+        if (received.addAndGet(bytes.length) > maxBytes) {
             throw new TooLong();
         }
         try {

@@ -7,14 +7,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * The file beside an archive in the store that says where it came from.
+ * A sidecar file that records where a stored archive came from.
  *
- * @param sha256 the archive that the note is about; for another one it says nothing
+ * @param sha256 the archive's checksum; the record does not apply to an archive with another
+ *     checksum
  */
 record OriginFile(ArchiveOrigin origin, String sha256) {
     private static final String SUFFIX = ".origin";
 
-    /** The origin that is noted beside an archive. */
+    /** Reads the recorded origin of an archive. */
     static ArchiveOrigin read(Path archive) throws IOException {
         Path file = file(archive);
         if (Files.exists(file)) {
@@ -28,7 +29,7 @@ record OriginFile(ArchiveOrigin origin, String sha256) {
         return byHand(archive);
     }
 
-    /** The origin of an archive whose checksum is this. */
+    /** Reads the recorded origin, provided that it was recorded for this checksum. */
     static ArchiveOrigin read(Path archive, String sha256) throws IOException {
         Path file = file(archive);
         return Files.exists(file) && Files.readAllLines(file).contains(sha256)

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * An etcd release, unpacked from an archive that was equal to its checksum a moment ago.
+ * An etcd release, extracted from an archive whose checksum was just verified.
  *
- * @param archive the archive, in the store
+ * @param archive the archive in the store
  * @param sha256 the archive's SHA-256, in hex
- * @param folder the unpacked programs; belongs to the store and is not to be written to
+ * @param folder the directory of extracted binaries; owned by the store and read-only for callers
  */
 public record Release(
         EtcdVersion version,
@@ -32,7 +32,7 @@ public record Release(
         return Optional.of(folder.resolve("etcdutl")).filter(Files::exists);
     }
 
-    /** Whether these are the very bytes that etcd published; see {@link ArchiveOrigin}. */
+    /** Whether this is the archive that etcd published; see {@link ArchiveOrigin}. */
     public boolean official() {
         return origin.official();
     }

@@ -17,15 +17,15 @@ public enum ReleaseArch {
     }
 
     /**
-     * The architecture of this machine.
+     * Returns this machine's architecture.
      *
-     * @throws Failure when etcd publishes nothing for it
+     * @throws Failure if etcd has no releases for it
      */
     public static ReleaseArch here() throws Failure {
         return of(System.getProperty("os.arch"));
     }
 
-    /** The architecture that Java calls {@code name}. */
+    /** Returns the architecture for a Java {@code os.arch} value. */
     static ReleaseArch of(String name) throws Failure {
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "amd64", "x86_64" -> AMD64;
@@ -40,12 +40,12 @@ public enum ReleaseArch {
         };
     }
 
-    /** The word in the names of etcd's archives, which is also Go's. */
+    /** Returns the name used by Go and in etcd's archive names. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Debian's word for it. */
+    /** Returns Debian's name for the architecture. */
     String debianWord() {
         return debian;
     }

@@ -4,15 +4,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The name of a release: a version for an architecture, with the file names of etcd's layout. */
+/** Identifies a release by version and architecture, and derives its file names. */
 record ReleaseId(EtcdVersion version, ReleaseArch arch) {
-    /** The file of checksums that lies beside the archives. */
+    /** The name of the checksum file next to the archives. */
     static final String SUMS = "SHA256SUMS";
 
     private static final Pattern ARCHIVE =
             Pattern.compile("etcd-v(\\d+)\\.(\\d+)\\.(\\d+)-linux-([a-z0-9]+)\\.tar\\.gz");
 
-    /** The release that an archive of this file name holds; empty for any other file name. */
+    /** Parses an archive file name; empty if it is not the name of a release. */
     static Optional<ReleaseId> ofArchive(String fileName) {
         Matcher parts = ARCHIVE.matcher(fileName);
         if (!parts.matches()) {
@@ -27,7 +27,7 @@ record ReleaseId(EtcdVersion version, ReleaseArch arch) {
                                         number(parts.group(2)),
                                         number(parts.group(3))),
                                 arch);
-                // 3.07.1 would be found under a name that is not its own.
+                // Reject non-canonical versions such as 3.07.1.
                 return Optional.of(id).filter(i -> i.archiveName().equals(fileName));
             }
         }
@@ -38,12 +38,12 @@ record ReleaseId(EtcdVersion version, ReleaseArch arch) {
         return digits.length() > 4 ? 0 : Integer.parseInt(digits);
     }
 
-    /** The folder of a version, where versions have folders: {@code v3.7.1}. */
+    /** Returns the per-version directory name, such as {@code v3.7.1}. */
     String versionFolder() {
         return "v" + version;
     }
 
-    /** The folder at the top of the archive, which holds the programs. */
+    /** Returns the archive's top-level directory, which contains the binaries. */
     String topFolder() {
         return "etcd-v" + version + "-linux-" + arch;
     }

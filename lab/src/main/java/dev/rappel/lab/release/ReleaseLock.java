@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The right to make one release in a store, held by one process and one thread of it; the kernel
- * takes it back when the process dies. The lock's file stays, for removing it would be a race.
+ * An exclusive lock, across processes and threads, for adding one release to a store. The kernel
+ * releases it if the process dies. The lock file is never deleted, because that would be a race.
  */
 final class ReleaseLock implements AutoCloseable {
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final FileChannel file;
 
@@ -28,8 +28,8 @@ final class ReleaseLock implements AutoCloseable {
         this.file = file;
     }
 
-    /** Waits, visibly, until it is ours. */
-    static ReleaseLock take(Path path, ReleaseId id, Duration patience, ProgressListener.Step step)
+    /** Acquires the lock, reporting progress while waiting. */
+    static ReleaseLock take(Path path, ReleaseId id, Duration timeout, ProgressListener.Step step)
             throws Failure, InterruptedException {
         FileChannel file;
         try {
@@ -43,21 +43,21 @@ final class ReleaseLock implements AutoCloseable {
         } catch (IOException e) {
             throw DiskErrorExplainer.of("locking " + path, path, e);
         }
-        boolean ours = false;
+        boolean acquired = false;
         try {
-            long limit = System.nanoTime() + patience.toNanos();
+            long limit = System.nanoTime() + timeout.toNanos();
             while (attempt(file).isEmpty()) {
-                step.now("another rappel (process " + holder(file) + ") is getting it; waiting");
+                step.now("another rappel (process " + holder(file) + ") is fetching it; waiting");
                 if (System.nanoTime() > limit) {
-                    throw Failure.of(Failure.Kind.REFUSED, "gave up waiting for " + id)
+                    throw Failure.of(Failure.Kind.REFUSED, "timed out waiting for " + id)
                             .why(
-                                    "process %s has been getting it for more than %d s"
-                                            .formatted(holder(file), patience.toSeconds()))
-                            .help("look at that process, or end it, and try again");
+                                    "process %s has been fetching it for more than %d s"
+                                            .formatted(holder(file), timeout.toSeconds()))
+                            .help("check or stop that process, then try again");
                 }
-                TimeUnit.NANOSECONDS.sleep(LOOK_AGAIN.toNanos());
+                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
-            ours = true;
+            acquired = true;
             file.truncate(0);
             file.write(
                     ByteBuffer.wrap(
@@ -66,10 +66,10 @@ final class ReleaseLock implements AutoCloseable {
                     0);
             return new ReleaseLock(file);
         } catch (IOException e) {
-            ours = false;
+            acquired = false;
             throw DiskErrorExplainer.of("locking " + path, path, e);
         } finally {
-            if (!ours) {
+            if (!acquired) {
                 closeQuietly(file);
             }
         }
@@ -79,7 +79,7 @@ final class ReleaseLock implements AutoCloseable {
         try {
             return Optional.ofNullable(file.tryLock());
         } catch (OverlappingFileLockException e) {
-            // Another thread of this process has it.
+            // Another thread of this process holds it.
             return Optional.empty();
         }
     }
@@ -99,7 +99,7 @@ final class ReleaseLock implements AutoCloseable {
         try {
             file.close();
         } catch (IOException e) {
-            // Nothing was written that could be lost; the kernel frees the lock in any case.
+            // No data can be lost, and the kernel releases the lock regardless.
             return;
         }
     }

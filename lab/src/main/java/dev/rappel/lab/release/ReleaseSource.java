@@ -5,35 +5,35 @@ import dev.rappel.lab.process.ProgressListener;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A place, or a way, to get release archives. */
+/** A source of release archives. */
 sealed interface ReleaseSource
         permits FolderReleaseSource, MirrorReleaseSource, GoReleaseSource, DebianReleaseSource {
-    /** The name for people: a folder, a host, "Go modules". */
+    /** Returns a display name, such as a directory, a host or "Go modules". */
     String name();
 
     /**
-     * Makes the archive in {@code work}, an empty folder that is removed afterwards.
+     * Fetches or builds the archive in {@code work}, an empty directory that is removed afterwards.
      *
-     * @throws Failure when going on to the next source would hide something: an archive that is not
-     *     what its checksum promised, a full disk, a source that the user named wrongly
+     * @throws Failure if falling back to the next source would hide a problem: a checksum mismatch,
+     *     a full disk or a misconfigured source
      */
     Outcome fetch(ReleaseId id, Path work, ProgressListener.Step step)
             throws Failure, InterruptedException;
 
-    /** The answer of a source. */
+    /** The result of a fetch. */
     sealed interface Outcome {
         /**
-         * The archive is there.
+         * The archive was fetched.
          *
-         * @param archive in the work folder
-         * @param sha256 what the source promises its checksum to be; not compared yet
+         * @param archive the file in the work directory
+         * @param sha256 the checksum according to the source; not yet verified
          */
         record Found(Path archive, String sha256, ArchiveOrigin origin) implements Outcome {}
 
         /**
-         * This source does not have it, or cannot be asked.
+         * The source does not have the release or is unavailable.
          *
-         * @param evidence the last lines of a program that failed; else empty
+         * @param evidence the last output lines of a failed command, if any
          */
         record Absent(String reason, List<String> evidence) implements Outcome {
             Absent(String reason) {

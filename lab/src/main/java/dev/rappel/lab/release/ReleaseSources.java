@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The sources that a store asks when it does not have a release itself, in order. */
+/** The sources that a store tries, in order, for a release that it does not have. */
 record ReleaseSources(List<ReleaseSource> inOrder) {
-    /** The variable that names a folder or a mirror. */
+    /** The environment variable that specifies a directory or mirror. */
     static final String VARIABLE = "RAPPEL_RELEASES";
 
     ReleaseSources {
@@ -19,25 +19,25 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
     }
 
     /**
-     * All sources in their order: the user's own, etcd's downloads, Go modules, Debian.
+     * Returns all sources in order: the user's, the official downloads, Go modules, Debian.
      *
-     * @param etcd where etcd's downloads are
-     * @throws Failure (usage) when what the user names cannot be a folder or mirror
+     * @param etcd the base URL of the official downloads
+     * @throws Failure USAGE if the user's source is neither a directory nor a mirror URL
      */
-    static ReleaseSources of(Map<String, String> environment, URI etcd, ReleaseTimeouts deadlines)
+    static ReleaseSources of(Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts)
             throws Failure {
         List<ReleaseSource> all = new ArrayList<>();
         String named = environment.getOrDefault(VARIABLE, "").strip();
         if (!named.isEmpty()) {
-            all.add(named(named, deadlines));
+            all.add(named(named, timeouts));
         }
-        all.add(MirrorReleaseSource.ofEtcd(etcd, deadlines));
-        all.add(new GoReleaseSource(deadlines.build()));
-        all.add(new DebianReleaseSource(deadlines.build()));
+        all.add(MirrorReleaseSource.ofEtcd(etcd, timeouts));
+        all.add(new GoReleaseSource(timeouts.build()));
+        all.add(new DebianReleaseSource(timeouts.build()));
         return new ReleaseSources(all);
     }
 
-    private static ReleaseSource named(String text, ReleaseTimeouts deadlines) throws Failure {
+    private static ReleaseSource named(String text, ReleaseTimeouts timeouts) throws Failure {
         int colon = text.indexOf(':');
         String scheme = colon < 0 ? "" : text.substring(0, colon).toLowerCase(Locale.ROOT);
         if (!scheme.matches("[a-z][a-z0-9+.-]*")) {
@@ -52,17 +52,18 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
             if ((scheme.equals("http") || scheme.equals("https"))
                     && plain
                     && uri.getHost() != null) {
-                return MirrorReleaseSource.ofUser(uri, deadlines);
+                return MirrorReleaseSource.ofUser(uri, timeouts);
             }
         } catch (URISyntaxException e) {
-            // The parser's own message would show the text again, and that may hold a password.
+            // The parser's message would repeat the URL, which may contain a password.
             throw unusable();
         }
         throw unusable();
     }
 
     private static Failure unusable() {
-        return Failure.of(Failure.Kind.USAGE, VARIABLE + " names neither a folder nor a mirror")
-                .help("write a folder, or a URL such as https://mirror.example/etcd with no `?`");
+        return Failure.of(Failure.Kind.USAGE, VARIABLE + " is neither a directory nor a mirror URL")
+                .help(
+                        "use a directory, or a URL without a query string, such as https://mirror.example/etcd");
     }
 }

@@ -16,45 +16,44 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The archives of etcd releases on this machine, in a folder for each version as etcd publishes
- * them ({@code v3.7.1/etcd-v3.7.1-linux-amd64.tar.gz} beside {@code v3.7.1/SHA256SUMS}), so that a
- * store can be another machine's mirror. An archive that someone puts there is as good as one that
- * we got. Every archive is compared with its checksum each time it is asked for.
+ * The local store of etcd release archives. It uses the official layout ({@code
+ * v3.7.1/etcd-v3.7.1-linux-amd64.tar.gz} next to {@code v3.7.1/SHA256SUMS}), so it can serve as
+ * another machine's mirror. Manually added archives are treated like downloaded ones, and checksums
+ * are verified on every access.
  *
- * <p>Several processes may use one store at the same time: one gets a release, the others wait.
+ * <p>Safe for concurrent use by several processes: one fetches a release while the others wait.
  */
 public final class ReleaseStore {
-    /** The last release of 3.4, the one that a cluster can be brought down to. */
+    /** The last 3.4 release, which a cluster can be downgraded to. */
     public static final EtcdVersion LAST_34 = new EtcdVersion(3, 4, 45);
 
     private final Path folder;
     private final Map<String, String> environment;
     private final URI etcd;
-    private final ReleaseTimeouts deadlines;
+    private final ReleaseTimeouts timeouts;
     private final UnpackedReleases unpacked;
 
     /**
-     * A store in a folder, which is made when it is needed.
+     * Creates a store whose directory is created on demand.
      *
-     * @param environment looked at for {@code RAPPEL_RELEASES}
+     * @param environment checked for {@code RAPPEL_RELEASES}
      */
-    public ReleaseStore(Path folder, Map<String, String> environment, ReleaseTimeouts deadlines) {
-        this(folder, environment, MirrorReleaseSource.ETCD, deadlines);
+    public ReleaseStore(Path folder, Map<String, String> environment, ReleaseTimeouts timeouts) {
+        this(folder, environment, MirrorReleaseSource.ETCD, timeouts);
     }
 
     /**
-     * @param etcd where etcd's own downloads are
+     * @param etcd the base URL of the official downloads
      */
-    ReleaseStore(
-            Path folder, Map<String, String> environment, URI etcd, ReleaseTimeouts deadlines) {
+    ReleaseStore(Path folder, Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts) {
         this.folder = folder.toAbsolutePath().normalize();
         this.environment = Map.copyOf(environment);
         this.etcd = etcd;
-        this.deadlines = deadlines;
+        this.timeouts = timeouts;
         this.unpacked = new UnpackedReleases(this.folder.resolve("unpacked"));
     }
 
-    /** The store of this user. */
+    /** Returns the current user's store. */
     public static ReleaseStore ofThisUser() {
         return new ReleaseStore(
                 CacheFolder.ofThisUser().releases(), System.getenv(), ReleaseTimeouts.usual());
@@ -65,26 +64,26 @@ public final class ReleaseStore {
     }
 
     /**
-     * The release, from the store or from the first source that has it.
+     * Returns the release from the store, or from the first source that has it.
      *
-     * @throws Failure when no source has it (refused; the evidence is what each of them said), when
-     *     an archive is not what its checksum promises (refused), or when the disk is full
+     * @throws Failure if no source has it (REFUSED, with each source's reason as evidence), the
+     *     checksum does not match (REFUSED), or the disk is full
      */
     public Release get(EtcdVersion version, ReleaseArch arch, ProgressListener progress)
             throws Failure, InterruptedException {
-        List<String> answers = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
         ReleaseId id = new ReleaseId(version, arch);
-        Optional<Release> release = obtain(id, progress, answers);
+        Optional<Release> release = obtain(id, progress, reasons);
         if (release.isPresent()) {
             return release.get();
         }
-        throw nowhere(id).evidence(answers);
+        throw unavailable(id).evidence(reasons);
     }
 
     /**
-     * Like {@link #get}, but empty where no source has it.
+     * Like {@link #get}, but returns empty if no source has the release.
      *
-     * @throws Failure as {@code get}, for everything else
+     * @throws Failure in the other cases listed for {@code get}
      */
     public Optional<Release> obtain(
             EtcdVersion version, ReleaseArch arch, ProgressListener progress)
@@ -93,8 +92,8 @@ public final class ReleaseStore {
     }
 
     /**
-     * The newest 3.4 to be had: {@link #LAST_34}, else Debian's 3.4.23, which is too old to take
-     * over a cluster from 3.5.
+     * Returns the newest available 3.4: {@link #LAST_34}, or else Debian's 3.4.23, which is too old
+     * as a downgrade target for 3.5.
      */
     public Release newest34(ReleaseArch arch, ProgressListener progress)
             throws Failure, InterruptedException {
@@ -103,9 +102,9 @@ public final class ReleaseStore {
     }
 
     /**
-     * The release if the store has it; nothing is fetched or made but the unpacked copy.
+     * Returns the release if it is already stored, extracting it if necessary. Never fetches.
      *
-     * @throws Failure when the archive is not what its checksum promises
+     * @throws Failure if the checksum does not match
      */
     public Optional<Release> find(EtcdVersion version, ReleaseArch arch)
             throws Failure, InterruptedException {
@@ -116,7 +115,7 @@ public final class ReleaseStore {
                 : Optional.of(ready(id, archive.get(), ProgressListener.SILENT));
     }
 
-    /** The archives in the store, by version; named and not checked. */
+    /** Lists the stored archives by version, without verifying them. */
     public List<StoredArchive> list() throws Failure, InterruptedException {
         try {
             return new ReleaseStoreListing(folder).all();
@@ -125,7 +124,7 @@ public final class ReleaseStore {
         }
     }
 
-    private Optional<Release> obtain(ReleaseId id, ProgressListener progress, List<String> answers)
+    private Optional<Release> obtain(ReleaseId id, ProgressListener progress, List<String> reasons)
             throws Failure, InterruptedException {
         Optional<Path> stored = FolderReleaseSource.archive(folder, id);
         if (stored.isPresent()) {
@@ -134,14 +133,14 @@ public final class ReleaseStore {
         try (ProgressListener.Step step = progress.start(id.toString());
                 ReleaseLock _ = lock(id, step);
                 WorkFolder work = WorkFolder.make(workFolders(), id)) {
-            // While we waited for the lock, another process may have got it.
+            // Another process may have fetched it while we waited for the lock.
             if (FolderReleaseSource.archive(folder, id).isEmpty()) {
-                answers.add("the store " + folder + ": not there");
-                Optional<Outcome.Found> found = firstOf(id, work, step, answers);
+                reasons.add("the store " + folder + ": not found");
+                Optional<Outcome.Found> found = firstOf(id, work, step, reasons);
                 if (found.isEmpty()) {
                     return Optional.empty();
                 }
-                keep(id, found.get(), work);
+                store(id, found.get(), work);
                 step.done(found.get().origin().toString());
             }
         }
@@ -150,17 +149,17 @@ public final class ReleaseStore {
     }
 
     private Optional<Outcome.Found> firstOf(
-            ReleaseId id, WorkFolder work, ProgressListener.Step step, List<String> answers)
+            ReleaseId id, WorkFolder work, ProgressListener.Step step, List<String> reasons)
             throws Failure, InterruptedException {
-        for (ReleaseSource source : ReleaseSources.of(environment, etcd, deadlines).inOrder()) {
+        for (ReleaseSource source : ReleaseSources.of(environment, etcd, timeouts).inOrder()) {
             step.now(source.name());
             switch (source.fetch(id, work.fresh(), step)) {
                 case Outcome.Found found -> {
                     return Optional.of(found);
                 }
                 case Outcome.Absent absent -> {
-                    answers.add(source.name() + ": " + absent.reason());
-                    absent.evidence().forEach(line -> answers.add("  " + line));
+                    reasons.add(source.name() + ": " + absent.reason());
+                    absent.evidence().forEach(line -> reasons.add("  " + line));
                     step.now(source.name() + ": " + absent.reason());
                 }
             }
@@ -168,21 +167,20 @@ public final class ReleaseStore {
         return Optional.empty();
     }
 
-    /**
-     * Checks what a source gave and takes it into the store; what is not sound never gets there.
-     */
-    private void keep(ReleaseId id, Outcome.Found found, WorkFolder work)
+    /** Verifies a fetched archive and adds it to the store. An invalid archive is never stored. */
+    private void store(ReleaseId id, Outcome.Found found, WorkFolder work)
             throws Failure, InterruptedException {
         try {
-            String sha256 = checked(found.archive(), found.sha256(), found.origin().toString());
+            String sha256 =
+                    verifyChecksum(found.archive(), found.sha256(), found.origin().toString());
             if (!unpacked.isSound(sha256)) {
                 unpacked.unpack(found.archive(), sha256, id, work.fresh());
             }
-            Path home = Files.createDirectories(folder.resolve(id.versionFolder()));
-            Path archive = home.resolve(id.archiveName());
-            // The archive last: from then on the store has it.
+            Path versionDir = Files.createDirectories(folder.resolve(id.versionFolder()));
+            Path archive = versionDir.resolve(id.archiveName());
+            // Move the archive last, because its presence marks the release as stored.
             new OriginFile(found.origin(), sha256).write(archive);
-            Path digests = home.resolve(ReleaseId.SUMS);
+            Path digests = versionDir.resolve(ReleaseId.SUMS);
             ChecksumFile.read(digests).with(id.archiveName(), sha256).write(digests);
             Files.move(found.archive(), archive, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -193,7 +191,8 @@ public final class ReleaseStore {
     private Release ready(ReleaseId id, Path archive, ProgressListener progress)
             throws Failure, InterruptedException {
         try {
-            String sha256 = checked(archive, FolderReleaseSource.promised(archive), "in the store");
+            String sha256 =
+                    verifyChecksum(archive, FolderReleaseSource.promised(archive), "in the store");
             if (!unpacked.isSound(sha256)) {
                 try (ProgressListener.Step step = progress.start("unpacking " + id);
                         ReleaseLock _ = lock(id, step);
@@ -216,51 +215,51 @@ public final class ReleaseStore {
         }
     }
 
-    /** The archive's checksum, which is the one that was promised. */
-    private String checked(Path archive, String promised, String where)
+    /** Verifies the archive against the expected checksum and returns that checksum. */
+    private String verifyChecksum(Path archive, String expectedSha256, String where)
             throws IOException, Failure {
         String sha256 = Sha256.of(archive);
-        if (sha256.equals(promised)) {
+        if (sha256.equals(expectedSha256)) {
             return sha256;
         }
-        boolean ours = archive.startsWith(folder) && !archive.startsWith(workFolders());
+        boolean stored = archive.startsWith(folder) && !archive.startsWith(workFolders());
         throw Failure.of(
                         Failure.Kind.REFUSED,
                         archive.getFileName() + ", " + where + ", has the wrong checksum")
                 .why(
-                        "its SHA-256 is %s, and %s says %s"
-                                .formatted(sha256, ReleaseId.SUMS, promised))
+                        "its SHA-256 is %s, but %s lists %s"
+                                .formatted(sha256, ReleaseId.SUMS, expectedSha256))
                 .help(
-                        ours
-                                ? "remove it, and it will be got again: rm " + archive
-                                : "it is damaged or not what it says; nothing of it was kept");
+                        stored
+                                ? "remove it so that it is fetched again: rm " + archive
+                                : "the archive is corrupt or has been modified, and was discarded");
     }
 
     private ReleaseLock lock(ReleaseId id, ProgressListener.Step step)
             throws Failure, InterruptedException {
         return ReleaseLock.take(
-                workFolders().resolve(id.topFolder() + ".lock"), id, deadlines.lock(), step);
+                workFolders().resolve(id.topFolder() + ".lock"), id, timeouts.lock(), step);
     }
 
     private Path workFolders() {
         return folder.resolve(".work");
     }
 
-    private Failure nowhere(ReleaseId id) {
+    private Failure unavailable(ReleaseId id) {
         String put =
-                "put %s and the %s published with it into %s, or set %s to a folder or mirror that has both"
+                "put %s and its %s into %s, or set %s to a directory or mirror that has both"
                         .formatted(
                                 id.archiveName(),
                                 ReleaseId.SUMS,
                                 folder.resolve(id.versionFolder()),
                                 ReleaseSources.VARIABLE);
-        String here =
+        String alternative =
                 GoReleaseSource.PINNED.contains(id.version())
-                        ? "; with Go and a way to its modules it is built here"
-                        : "; without them there are %s, %s"
+                        ? "; it can also be built locally with Go and access to a module proxy"
+                        : "; versions that need no archive: %s, %s"
                                 .formatted(DebianReleaseSource.VERSION, GoReleaseSource.pinned());
-        return Failure.of(Failure.Kind.REFUSED, id + " cannot be had here")
+        return Failure.of(Failure.Kind.REFUSED, id + " is not available")
                 .why("no source has it")
-                .help(put + here);
+                .help(put + alternative);
     }
 }

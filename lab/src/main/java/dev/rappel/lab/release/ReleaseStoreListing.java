@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the files in a store's folder, while others may be at work in it. */
+/** Lists the archives in a store directory, tolerating concurrent writers. */
 record ReleaseStoreListing(Path folder) {
     /** The archives that the store would find, by version. */
     List<StoredArchive> all() throws IOException {
@@ -35,7 +35,7 @@ record ReleaseStoreListing(Path folder) {
         return found;
     }
 
-    /** The files where archives may lie: in the folder and in the folders of versions. */
+    /** Returns the files in the store directory and its version subdirectories. */
     private List<Path> candidates() throws IOException {
         List<Path> files = new ArrayList<>();
         try (DirectoryStream<Path> top = Files.newDirectoryStream(folder)) {

@@ -3,17 +3,17 @@ package dev.rappel.lab.release;
 import java.time.Duration;
 
 /**
- * Time limits for sources; past them a source is given up and the next one is tried.
+ * Timeouts for release sources. When one expires, the next source is tried.
  *
- * @param connect for a server to take a connection
- * @param answer for the first line of its answer, name look-up and connection included
+ * @param connect for establishing a connection
+ * @param answer for the start of the response, including DNS lookup and connecting
  * @param stall for the next byte of a download
- * @param build for the compiler, or for Debian's package tools
- * @param lock for another process that is making the same release
+ * @param build for the compiler or Debian's package tools
+ * @param lock for another process that is fetching the same release
  */
 public record ReleaseTimeouts(
         Duration connect, Duration answer, Duration stall, Duration build, Duration lock) {
-    /** Patient enough for a slow line and a small machine. */
+    /** Returns defaults that suit a slow network and a small machine. */
     public static ReleaseTimeouts usual() {
         return new ReleaseTimeouts(
                 Duration.ofSeconds(4),

@@ -3,7 +3,7 @@ package dev.rappel.lab.release;
 import java.nio.file.Path;
 
 /**
- * An archive in the store, for a list; not checked.
+ * A listing entry for a stored archive, whose checksum has not been verified.
  *
  * @param bytes the archive's size
  */

@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The unpacked archives of a store, each in a folder named by the SHA-256 of its archive, so that
- * an archive is unpacked once and another one of the same version can never be taken for it.
+ * The extracted archives of a store. Each directory is named after its archive's SHA-256, so an
+ * archive is extracted only once and is never confused with another of the same version.
  */
 record UnpackedReleases(Path folder) {
-    /** Written last: the checksums of the files as they were unpacked. */
+    /** The checksums of the extracted files, written last. */
     private static final String CONTENT = "CONTENT";
 
-    /** Whether the unpacked copy is there and still holds what was unpacked. */
+    /** Whether the extracted copy exists and is unmodified. */
     boolean isSound(String sha256) throws IOException {
-        Path home = folder.resolve(sha256);
-        ChecksumFile content = ChecksumFile.read(home.resolve(CONTENT));
+        Path directory = folder.resolve(sha256);
+        ChecksumFile content = ChecksumFile.read(directory.resolve(CONTENT));
         for (Map.Entry<String, String> file : content.byName().entrySet()) {
-            Path path = home.resolve(file.getKey());
+            Path path = directory.resolve(file.getKey());
             if (!Files.isRegularFile(path) || !Sha256.of(path).equals(file.getValue())) {
                 return false;
             }
@@ -30,7 +30,7 @@ record UnpackedReleases(Path folder) {
         return !content.byName().isEmpty();
     }
 
-    /** Unpacks an archive whose SHA-256 was found to be this. */
+    /** Extracts an archive whose SHA-256 has been verified. */
     void unpack(Path archive, String sha256, ReleaseId id, Path work)
             throws Failure, InterruptedException {
         Path fresh = work.resolve("unpacked");
@@ -39,18 +39,19 @@ record UnpackedReleases(Path folder) {
             new ArchiveUnpacker(ArchiveUnpacker.Limits.usual()).unpack(archive, id, fresh);
             content(fresh).write(fresh.resolve(CONTENT));
             Files.createDirectories(folder);
-            Path home = folder.resolve(sha256);
-            if (Files.exists(home)) {
-                // It was found damaged; out of the way in one step, so that no one sees half of it.
-                Files.move(home, work.resolve("damaged"), StandardCopyOption.ATOMIC_MOVE);
+            Path directory = folder.resolve(sha256);
+            if (Files.exists(directory)) {
+                // Move the corrupt copy aside atomically, so that no reader sees it partially
+                // deleted.
+                Files.move(directory, work.resolve("damaged"), StandardCopyOption.ATOMIC_MOVE);
             }
-            Files.move(fresh, home, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(fresh, directory, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw DiskErrorExplainer.of("unpacking " + archive.getFileName(), folder, e);
         }
     }
 
-    /** The programs of an unpacked archive. */
+    /** Returns the directory of an extracted archive's binaries. */
     Path programs(String sha256, ReleaseId id) {
         return folder.resolve(sha256).resolve(id.topFolder());
     }
@@ -60,7 +61,7 @@ record UnpackedReleases(Path folder) {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = root.relativize(file).toString();
-                // The documentation matters to no one who runs it; names with blanks neither.
+                // Only executables matter, so skip documentation and names with spaces.
                 if (Files.isExecutable(file) && !name.contains(" ")) {
                     digests = digests.with(name, Sha256.of(file));
                 }

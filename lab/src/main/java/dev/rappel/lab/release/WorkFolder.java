@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A folder in the store's own file system for what is half-made; gone when closed. What a killed
- * process left is removed by the next one that makes the same release.
+ * A temporary directory on the store's file system, deleted on close. Leftovers of a killed process
+ * are removed by the next one that fetches the same release.
  */
 final class WorkFolder implements AutoCloseable {
     private final Path root;
@@ -18,22 +18,22 @@ final class WorkFolder implements AutoCloseable {
         this.root = root;
     }
 
-    /** Makes one; the caller has the release's lock. */
+    /** Creates a work directory. The caller must hold the release's lock. */
     static WorkFolder make(Path parent, ReleaseId id) throws Failure, InterruptedException {
         try {
             Files.createDirectories(parent);
-            String ours = id.topFolder() + "-";
+            String prefix = id.topFolder() + "-";
             List<Path> others;
             try (Stream<Path> all = Files.list(parent)) {
-                others = all.filter(p -> p.getFileName().toString().startsWith(ours)).toList();
+                others = all.filter(p -> p.getFileName().toString().startsWith(prefix)).toList();
             }
             for (Path other : others) {
-                if (isLeftover(other.getFileName().toString().substring(ours.length()))) {
+                if (isLeftover(other.getFileName().toString().substring(prefix.length()))) {
                     FolderDeleter.delete(other);
                 }
             }
             long pid = ProcessHandle.current().pid();
-            return new WorkFolder(Files.createTempDirectory(parent, ours + pid + "-"));
+            return new WorkFolder(Files.createTempDirectory(parent, prefix + pid + "-"));
         } catch (IOException e) {
             throw DiskErrorExplainer.of("preparing " + id, parent, e);
         }
@@ -45,7 +45,7 @@ final class WorkFolder implements AutoCloseable {
                 && ProcessHandle.of(Long.parseLong(pid)).filter(ProcessHandle::isAlive).isEmpty();
     }
 
-    /** An empty folder in it. */
+    /** Creates an empty subdirectory. */
     Path fresh() throws Failure, InterruptedException {
         try {
             return Files.createTempDirectory(root, "");
@@ -59,7 +59,7 @@ final class WorkFolder implements AutoCloseable {
         try {
             FolderDeleter.delete(root);
         } catch (IOException e) {
-            throw DiskErrorExplainer.uninterrupted("tidying up " + root, root, e);
+            throw DiskErrorExplainer.uninterrupted("cleaning up " + root, root, e);
         }
     }
 }

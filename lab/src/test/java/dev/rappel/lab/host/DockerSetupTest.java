@@ -132,17 +132,14 @@ final class DockerSetupTest {
     void an_ordinary_user_is_told_and_nothing_is_touched() {
         Scripted machine = new Scripted();
         machine.root = false;
-        refused(
-                machine,
-                "there is no docker program on the PATH; only root may",
-                "as root on Debian");
+        refused(machine, "docker was not found on the PATH; only root may", "as root on Debian");
     }
 
     @Test
     void other_distributions_are_told_and_nothing_is_touched() {
         Scripted machine = new Scripted();
         machine.distribution = List.of("fedora");
-        refused(machine, "on Debian and Ubuntu only", "the way your system does it");
+        refused(machine, "only on Debian and Ubuntu", "your system's package manager");
     }
 
     @Test
@@ -150,7 +147,7 @@ final class DockerSetupTest {
         Scripted machine = new Scripted();
         machine.programs.add("docker");
         machine.variables.put("DOCKER_HOST", "tcp://far:2375");
-        refused(machine, "Docker does not answer", "DOCKER_HOST=tcp://far:2375");
+        refused(machine, "Docker is not responding", "DOCKER_HOST=tcp://far:2375");
     }
 
     @Test
@@ -159,6 +156,6 @@ final class DockerSetupTest {
         machine.programs.add("docker");
         machine.root = false;
         machine.silence = "permission denied while trying to connect to the Docker daemon socket";
-        refused(machine, "this user may not use Docker", "group docker");
+        refused(machine, "this user may not use Docker", "docker group");
     }
 }

@@ -86,7 +86,7 @@ final class HostImageIT {
                             f -> {
                                 assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED);
                                 assertThat(f.what())
-                                        .isEqualTo("too little room to make the host image");
+                                        .isEqualTo("not enough disk space to build the host image");
                             });
             // It says there is room enough, and then there is not.
             assumeTrue(

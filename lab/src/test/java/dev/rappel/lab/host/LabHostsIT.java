@@ -65,7 +65,7 @@ final class LabHostsIT {
         assertThatThrownBy(() -> up(HostSpec.standard("n1")))
                 .isInstanceOfSatisfying(
                         Failure.class, f -> assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED))
-                .hasMessageContaining("there is a lab named hosts-it already");
+                .hasMessageContaining("hosts-it already exists");
         assertThat(hosts.host("n3").ssh("true").run().ok()).isTrue();
     }
 
@@ -93,7 +93,7 @@ final class LabHostsIT {
                 .isEqualTo("755 ops 30000000 big\n");
         assertThat(host.exec("cat \"/tmp/it's\"").out()).isEqualTo("käse\n");
         assertThatThrownBy(() -> host.putText("x", "/tmp/y", "0600", "nobody-there"))
-                .hasMessageContaining("cannot put /tmp/y on host n1");
+                .hasMessageContaining("cannot write /tmp/y on host n1");
         assertThat(host.exec("ls /tmp/y*").ok()).isFalse();
     }
 

@@ -47,9 +47,9 @@ final class LoadReportTest {
         assertThat(report(10, List.of(LOST), 0, Optional.empty()).text())
                 .isEqualTo(
                         """
-                        LOST: 1 of 8 keys do not have what was acknowledged; 0 reads during the run missed it
+                        LOST: 1 of 8 keys do not have their acknowledged value; 0 reads during the run missed a write
                           run     12.0 s from 2026-01-01T10:00:00Z (times are UTC)
-                          keys    p/…  still there
+                          keys    p/…  kept
                           leader  1 change: a1 in term 2 (10:00:00.000) → ? in term 3 (10:00:05.000)
                           member  http://10.0.0.1:2379  3.7.1 → 3.6.14  read back
 

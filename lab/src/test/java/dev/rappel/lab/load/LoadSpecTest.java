@@ -31,16 +31,16 @@ final class LoadSpecTest {
         refused(LoadSpec.of(List.of()), "no endpoint was given");
         refused(
                 LoadSpec.of(List.of(GOOD.endpoints().getFirst(), GOOD.endpoints().getFirst())),
-                "named twice");
+                "listed twice");
         refused(LoadSpec.of(List.of(URI.create("127.0.0.1"))), "is not an endpoint");
         refused(LoadSpec.of(List.of(URI.create("tcp://127.0.0.1:1"))), "is not an endpoint");
-        refused(SECURE, "needs TLS");
+        refused(SECURE, "requires TLS");
         refused(GOOD.tls(TLS), "is not https");
-        refused(GOOD.threads(0, 1), "writers: 0 is too few");
-        refused(GOOD.threads(1, -1), "readers: -1 is too few");
-        refused(GOOD.perSecond(0), "calls per second: 0 is too few");
-        refused(GOOD.maxKeys(0), "the most keys: 0 is too few");
-        refused(GOOD.valueSize(2_000_000), "a value cannot have 2000000 bytes");
+        refused(GOOD.threads(0, 1), "writers: 0 is too low");
+        refused(GOOD.threads(1, -1), "readers: -1 is too low");
+        refused(GOOD.perSecond(0), "calls per second: 0 is too low");
+        refused(GOOD.maxKeys(0), "maximum keys: 0 is too low");
+        refused(GOOD.valueSize(2_000_000), "invalid value size: 2000000 bytes");
         refused(GOOD.deadlines(Duration.ZERO, Duration.ofSeconds(1)), "deadline");
         refused(GOOD.prefix(""), "prefix is empty");
     }

@@ -63,7 +63,7 @@ final class PemFileTest {
                 .isThrownBy(() -> new PemFile(file).privateKey())
                 .satisfies(failure -> {
                     assertThat(failure.kind()).isEqualTo(Failure.Kind.INVALID);
-                    assertThat(failure.why()).isEqualTo("the key in it is encrypted");
+                    assertThat(failure.why()).isEqualTo("the private key is encrypted");
                     assertThat(failure.help()).contains("openssl pkey");
                 });
     }
@@ -72,8 +72,8 @@ final class PemFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "hello | there is no private key in it | it is not a PEM file of certificates",
-                "'' | there is no private key in it | there is no certificate in it",
+                "hello | it contains no private key | it is not a PEM file of certificates",
+                "'' | it contains no private key | it contains no certificate",
             })
     void what_is_no_pem_file_is_said_to_be_none(String text, String noKey, String noCertificate)
             throws Exception {
@@ -108,6 +108,6 @@ final class PemFileTest {
     void a_missing_file_is_said_to_be_missing() {
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> new PemFile(folder.resolve("none")).certificates())
-                .satisfies(failure -> assertThat(failure.why()).isEqualTo("there is no such file"));
+                .satisfies(failure -> assertThat(failure.why()).isEqualTo("no such file"));
     }
 }

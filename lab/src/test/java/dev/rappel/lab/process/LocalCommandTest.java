@@ -70,7 +70,7 @@ final class LocalCommandTest {
                                         .onLine(seen::add)
                                         .run());
 
-        assertThat(failure.why()).contains("did not end within");
+        assertThat(failure.why()).contains("did not finish within");
         assertThat(seen).hasSize(2);
         for (String pid : seen) {
             assertThat(ProcessHandle.of(Long.parseLong(pid)).filter(ProcessHandle::isAlive))

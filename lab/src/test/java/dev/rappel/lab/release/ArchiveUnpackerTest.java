@@ -34,39 +34,39 @@ final class ArchiveUnpackerTest {
         return Stream.of(
                 Arguments.of(
                         TestArchive.sound().file("../evil", 0644, "x"),
-                        "leads out of it, `../evil`"),
+                        "escapes the archive, `../evil`"),
                 Arguments.of(
                         TestArchive.sound().file(TOP + "/../../evil", 0644, "x"),
-                        "leads out of it, `" + TOP + "/../../evil`"),
+                        "escapes the archive, `" + TOP + "/../../evil`"),
                 Arguments.of(
                         TestArchive.sound().file("/tmp/evil", 0644, "x"),
                         "an absolute path, `/tmp/evil`"),
                 Arguments.of(
                         TestArchive.sound().file("etc/evil", 0644, "x"),
-                        "holds `etc/evil`, which is not in " + TOP + "/"),
+                        "contains `etc/evil`, which is outside " + TOP + "/"),
                 Arguments.of(
                         TestArchive.sound().symbolicLink(TOP + "/evil", "/etc/passwd"),
-                        "holds a link, `" + TOP + "/evil`"),
+                        "contains a link, `" + TOP + "/evil`"),
                 Arguments.of(
                         TestArchive.sound().hardLink(TOP + "/evil", "/etc/passwd"),
-                        "holds a link, `" + TOP + "/evil`"),
+                        "contains a link, `" + TOP + "/evil`"),
                 Arguments.of(
                         TestArchive.sound().device(TOP + "/null"),
-                        "no plain file, `" + TOP + "/null`"),
+                        "a special file, `" + TOP + "/null`"),
                 Arguments.of(
                         TestArchive.sound().program(TOP + "/etcd", ID.version()),
-                        "holds `" + TOP + "/etcd` twice"),
+                        "contains `" + TOP + "/etcd` twice"),
                 Arguments.of(
                         TestArchive.sound().file(TOP + "/large", 0644, "x".repeat(3000)),
-                        "larger than any file"),
+                        "exceeds the file size limit"),
                 Arguments.of(
                         TestArchive.sound()
                                 .file(TOP + "/1", 0644, "x".repeat(1900))
                                 .file(TOP + "/2", 0644, "x".repeat(1900)),
-                        "more than any release"),
+                        "exceeds the size limits"),
                 Arguments.of(
                         new TestArchive().program(TOP + "/etcd", ID.version()),
-                        "no program " + TOP + "/etcdctl"));
+                        "missing the executable " + TOP + "/etcdctl"));
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ final class ArchiveUnpackerTest {
         Failure failure = refused(archive.bytes());
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.REFUSED);
-        assertThat(failure.what()).isEqualTo(ID.archiveName() + " is not unpacked");
+        assertThat(failure.what()).isEqualTo("cannot unpack " + ID.archiveName());
         assertThat(failure.why()).contains(why);
         assertThat(temp.resolve("evil")).doesNotExist();
     }
@@ -91,9 +91,9 @@ final class ArchiveUnpackerTest {
     @Test
     void a_truncated_archive_is_told_from_one_that_is_none() throws Exception {
         assertThat(refused(TestArchive.sound().noise(TOP + "/noise", 1500).truncated()).why())
-                .contains("ends too early");
+                .contains("truncated");
         assertThat(refused("<html>please log in</html>".getBytes(StandardCharsets.UTF_8)).why())
-                .contains("not a sound .tar.gz");
+                .contains("not a valid .tar.gz");
     }
 
     @Test
@@ -101,7 +101,7 @@ final class ArchiveUnpackerTest {
         byte[] bytes = TestArchive.sound().bytes();
         bytes[bytes.length - 6] ^= 1; // in the checksum that ends a .gz
 
-        assertThat(refused(bytes).why()).contains("not a sound .tar.gz");
+        assertThat(refused(bytes).why()).contains("not a valid .tar.gz");
     }
 
     private Path unpack(byte[] bytes) throws IOException, Failure, InterruptedException {

@@ -49,14 +49,14 @@ final class EtcdVersionTest {
         Failure failure = refused(text);
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.USAGE);
-        assertThat(failure.what()).isEqualTo("`" + text + "` is not a version of etcd");
+        assertThat(failure.what()).isEqualTo("`" + text + "` is not a valid etcd version");
         assertThat(failure.help()).contains("3.7.1");
     }
 
     @Test
     void the_likely_mistakes_are_told_apart() {
-        assertThat(refused("3.7").why()).contains("each patch is a release");
-        assertThat(refused("3.8.0-alpha.0").why()).contains("no alphas");
+        assertThat(refused("3.7").why()).contains("the patch number is missing");
+        assertThat(refused("3.8.0-alpha.0").why()).contains("does not support alphas");
     }
 
     private static Failure refused(String text) {

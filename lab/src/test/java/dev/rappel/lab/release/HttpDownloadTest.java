@@ -82,18 +82,18 @@ final class HttpDownloadTest {
     void a_truncated_archive_is_refused_even_with_a_checksum_of_its_own() throws Exception {
         server.release(ID, TestArchive.sound().noise(ID.topFolder() + "/noise", 5000).truncated());
 
-        assertThat(store.refused().why()).contains("ends too early");
+        assertThat(store.refused().why()).contains("truncated");
         assertThat(store.files()).isEmpty();
     }
 
     @Test
     void archives_that_reach_outside_are_refused_and_nothing_is_kept() throws Exception {
         server.release(ID, TestArchive.sound().file("../../evil", 0644, "x").bytes());
-        assertThat(store.refused().why()).contains("leads out of it, `../../evil`");
+        assertThat(store.refused().why()).contains("escapes the archive, `../../evil`");
 
         String top = ID.topFolder();
         server.release(ID, TestArchive.sound().symbolicLink(top + "/etc", "/etc").bytes());
-        assertThat(store.refused().why()).contains("holds a link, `" + top + "/etc`");
+        assertThat(store.refused().why()).contains("contains a link, `" + top + "/etc`");
 
         assertThat(store.files()).isEmpty();
         assertThat(temp.toFile().list()).containsExactly("store");
@@ -117,7 +117,7 @@ final class HttpDownloadTest {
         assertThat(store.answers()).contains(server.host() + " redirects more than 5 times");
 
         server.redirect(SUMS, "file:///etc/passwd");
-        assertThat(store.answers()).contains("redirects to something that is no web address");
+        assertThat(store.answers()).contains("redirects to an invalid URL");
     }
 
     @Test
@@ -138,25 +138,26 @@ final class HttpDownloadTest {
         assertThat(store.answers()).contains("it has no " + ID.archiveName() + " (HTTP 404)");
 
         server.status(SUMS, 503);
-        assertThat(store.answers()).contains(server.host() + " answers HTTP 503");
+        assertThat(store.answers()).contains(server.host() + " returned HTTP 503");
 
         server.status(SUMS, 403);
-        assertThat(store.answers()).contains(server.host() + " refuses the login (HTTP 403)");
+        assertThat(store.answers()).contains(server.host() + " denied access (HTTP 403)");
 
         server.page(SUMS, TestArchive.digests(ID, sound));
-        assertThat(store.answers()).contains("lists " + ID.archiveName() + " and does not have it");
+        assertThat(store.answers())
+                .contains("lists " + ID.archiveName() + ", but the file is missing");
 
         server.page(SUMS, "no such line\n");
-        assertThat(store.answers()).contains("SHA256SUMS has no line for " + ID.archiveName());
+        assertThat(store.answers()).contains("SHA256SUMS has no entry for " + ID.archiveName());
     }
 
     @Test
     void a_server_that_cannot_be_reached_says_why() {
         store.etcd(StoreFixture.NOWHERE);
-        assertThat(store.answers()).contains("127.0.0.1:1 takes no connection");
+        assertThat(store.answers()).contains("127.0.0.1:1 refused the connection");
 
         store.etcd(URI.create("http://etcd.invalid/releases"));
-        assertThat(store.answers()).contains("the name etcd.invalid cannot be looked up");
+        assertThat(store.answers()).contains("cannot resolve etcd.invalid");
     }
 
     @Test
@@ -174,14 +175,15 @@ final class HttpDownloadTest {
         server.silent(SUMS);
         store.waits(HASTY);
 
-        assertThat(store.answers()).contains(server.host() + " does not answer within 400 ms");
+        assertThat(store.answers()).contains(server.host() + " did not respond within 400 ms");
     }
 
     @Test
     void a_connection_that_breaks_is_told_with_what_came() throws Exception {
         server.page(SUMS, TestArchive.digests(ID, sound)).cut(ARCHIVE, sound, 200_000);
 
-        assertThat(store.answers()).contains(server.host() + " broke off after 0.2 MB of 0.3 MB");
+        assertThat(store.answers())
+                .contains(server.host() + " closed the connection after 0.2 MB of 0.3 MB");
         assertThat(store.files()).isEmpty();
     }
 
@@ -189,7 +191,7 @@ final class HttpDownloadTest {
     void an_answer_that_is_far_too_long_is_cut() {
         server.page(SUMS, new byte[(1 << 20) + 1]);
 
-        assertThat(store.answers()).contains("sends more than any release of etcd has");
+        assertThat(store.answers()).contains("sent more data than the size limit");
     }
 
     @Test

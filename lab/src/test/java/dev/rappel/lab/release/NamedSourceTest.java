@@ -67,11 +67,11 @@ final class NamedSourceTest {
     @Test
     void an_archive_that_cannot_be_checked_is_refused() throws Exception {
         Path archive = Files.write(given.resolve(ID.archiveName()), sound);
-        assertThat(store.refused().what()).isEqualTo(archive + " cannot be checked");
-        assertThat(store.refused().why()).isEqualTo("there is no SHA256SUMS beside it");
+        assertThat(store.refused().what()).isEqualTo(archive + " cannot be verified");
+        assertThat(store.refused().why()).isEqualTo("there is no SHA256SUMS in its directory");
 
         Files.writeString(given.resolve("SHA256SUMS"), "0".repeat(64) + "  other.tar.gz\n");
-        assertThat(store.refused().why()).endsWith("SHA256SUMS has no line for it");
+        assertThat(store.refused().why()).endsWith("SHA256SUMS has no entry for it");
 
         Files.writeString(given.resolve("SHA256SUMS"), TestArchive.digests(ID, new byte[0]));
         assertThat(store.refused().what()).contains("has the wrong checksum");
@@ -101,7 +101,7 @@ final class NamedSourceTest {
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.USAGE);
         assertThat(failure.getMessage())
-                .isEqualTo("RAPPEL_RELEASES names neither a folder nor a mirror");
+                .isEqualTo("RAPPEL_RELEASES is neither a directory nor a mirror URL");
     }
 
     @ParameterizedTest

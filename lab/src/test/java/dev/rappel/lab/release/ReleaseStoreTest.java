@@ -36,22 +36,19 @@ final class ReleaseStoreTest {
         Failure failure = store.refused(id);
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.REFUSED);
-        assertThat(failure.what()).isEqualTo("etcd 3.4.45 for linux-amd64 cannot be had here");
+        assertThat(failure.what()).isEqualTo("etcd 3.4.45 for linux-amd64 is not available");
         assertThat(failure.evidence())
                 .containsExactly(
-                        "the store " + store.folder + ": not there",
-                        "etcd's own downloads (127.0.0.1:1): 127.0.0.1:1 takes no connection",
+                        "the store " + store.folder + ": not found",
+                        "etcd's official downloads (127.0.0.1:1): 127.0.0.1:1 refused the connection",
                         "a build from etcd's Go modules: only 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18,"
                                 + " 3.7.1, 3.7.4, 3.7.5 are pinned",
-                        "Debian's packages: they have 3.4.23 only");
+                        "Debian's packages: only 3.4.23 is available");
         assertThat(failure.help())
                 .isEqualTo(
-                        "put etcd-v3.4.45-linux-amd64.tar.gz and the SHA256SUMS published with it"
-                                + " into "
+                        "put etcd-v3.4.45-linux-amd64.tar.gz and its SHA256SUMS into "
                                 + store.folder
-                                + "/v3.4.45, or set RAPPEL_RELEASES to a folder or mirror that has"
-                                + " both; without them there are 3.4.23, 3.5.33, 3.5.36, 3.6.14,"
-                                + " 3.6.17, 3.6.18, 3.7.1, 3.7.4, 3.7.5");
+                                + "/v3.4.45, or set RAPPEL_RELEASES to a directory or mirror that has both; versions that need no archive: 3.4.23, 3.5.33, 3.5.36, 3.6.14, 3.6.17, 3.6.18, 3.7.1, 3.7.4, 3.7.5");
     }
 
     @Test
@@ -173,11 +170,11 @@ final class ReleaseStoreTest {
             store.etcd(server.base()).waits(StoreFixture.deadlines(Duration.ofMillis(300)));
             Failure failure = store.refused();
 
-            assertThat(failure.what()).isEqualTo("gave up waiting for " + ID);
+            assertThat(failure.what()).isEqualTo("timed out waiting for " + ID);
             assertThat(failure.why()).contains("process " + other.pid());
             assertThat(store.told)
                     .contains(
-                            "another rappel (process %d) is getting it; waiting"
+                            "another rappel (process %d) is fetching it; waiting"
                                     .formatted(other.pid()));
 
             // Killed, it holds nothing any more, and what it left is removed.
@@ -234,15 +231,16 @@ final class ReleaseStoreTest {
             store.etcd(server.base());
             Failure downloading = store.refused();
             assertThat(downloading.kind()).isEqualTo(Failure.Kind.FAILED);
-            assertThat(downloading.what()).contains("downloading").endsWith("did not succeed");
-            assertThat(downloading.why()).contains("no space is left where " + store.folder);
+            assertThat(downloading.what()).contains("downloading").endsWith("failed");
+            assertThat(downloading.why())
+                    .contains("no space left on the file system of " + store.folder);
             assertThat(downloading.help()).contains("RAPPEL_CACHE");
 
             server.release(
                     ID, TestArchive.sound().file(top + "/text", 0644, "x".repeat(500_000)).bytes());
             Failure unpacking = store.refused();
-            assertThat(unpacking.what()).isEqualTo("unpacking did not succeed");
-            assertThat(unpacking.why()).contains("no space is left");
+            assertThat(unpacking.what()).isEqualTo("unpacking failed");
+            assertThat(unpacking.why()).contains("no space left");
 
             assertThat(store.files()).isEmpty();
         } finally {
