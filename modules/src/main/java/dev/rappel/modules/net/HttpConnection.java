@@ -1,6 +1,11 @@
 package dev.rappel.modules.net;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.tls.TlsChannel;
+import io.netty.buffer.ByteBufAllocator;
+import java.io.IOException;
+import java.nio.channels.ByteChannel;
+import java.util.concurrent.FutureTask;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -34,19 +39,14 @@ import javax.net.ssl.SSLParameters;
  * when it has ended. Safe for many threads.
  */
 public final class HttpConnection implements AutoCloseable {
-    /** A member's metrics have some hundred kilobytes. */
-    private static final int LARGEST = 4 << 20;
+    
 
     private final NettyBridge bridge;
     private final Server server;
     private final Failures failures;
     private final Runnable end;
     private final ReentrantLock lock = new ReentrantLock();
-    private final AtomicReference<CompletableFuture<Response>> answer =
-            new AtomicReference<>(new CompletableFuture<>());
-    private Optional<Channel> open = Optional.empty();
-
-    private record Response(int status, String body) {}
+    private Optional<Link> open = Optional.empty();
 
     /**
      * The other side.
@@ -79,11 +79,11 @@ public final class HttpConnection implements AutoCloseable {
 
     /** The body of the answer; a status other than 200 is a failure. */
     public String get(String path, Duration wait) throws Failure, InterruptedException {
-        Response response = request(path, wait);
+        HttpReply response = request(path, wait);
         if (response.status() != 200) {
             throw failure(path, "status " + response.status());
         }
-        return response.body();
+        return response.text();
     }
 
     /** The status of the answer. */
@@ -91,67 +91,32 @@ public final class HttpConnection implements AutoCloseable {
         return request(path, wait).status();
     }
 
-    private Response request(String path, Duration wait) throws Failure, InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            Optional<Channel> before = open.filter(Channel::isActive);
-            if (before.isPresent()) {
-                try {
-                    return ask(before.get(), path, wait);
-                } catch (ExecutionException | TimeoutException ended) {
-                    hangUp(); // it ended while nobody used it, as far as can be told
-                }
-            }
-            Channel fresh = connect();
-            open = Optional.of(fresh);
-            return ask(fresh, path, wait);
-        } catch (ExecutionException | TimeoutException e) {
-            hangUp();
-            throw failure(
-                    path,
-                    e instanceof TimeoutException
-                            ? "no answer in time"
-                            : String.valueOf(
-                                    Optional.ofNullable(e.getCause()).orElse(e).getMessage()));
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private Channel connect() throws Failure, InterruptedException {
-        Optional<SslContext> tls = server.tls().context();
-        return new Bootstrap()
-                .group(bridge.group())
-                .channel(LocalChannel.class)
-                .handler(new Pipeline(server, tls, answer))
-                .connect(bridge.address())
-                .sync()
-                .channel();
-    }
-
-    private Response ask(Channel channel, String path, Duration wait)
-            throws ExecutionException, TimeoutException, InterruptedException {
-        CompletableFuture<Response> expected = new CompletableFuture<>();
-        answer.set(expected);
-        var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
-        request.headers().set(HttpHeaderNames.HOST, server.authority());
-        channel.writeAndFlush(request)
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        expected.completeExceptionally(done.cause());
-                    }
-                });
-        return expected.get(wait.toNanos(), TimeUnit.NANOSECONDS);
-    }
+    private HttpReply request(String path, Duration wait) throws Failure, InterruptedException {
+lock.lockInterruptibly();
+try {
+if (open.isPresent()) {
+try { return open.get().get(path, wait); }
+catch (ExecutionException | TimeoutException stale) {
+hangUp(); // probably closed while idle
+}
+}
+open = Optional.of(new Link(server.tls().context()));
+return open.get().get(path, wait);
+} catch (ExecutionException | TimeoutException e) {
+hangUp();
+throw failure(path, e instanceof TimeoutException ? "no answer in time" : String.valueOf(Optional.ofNullable(e.getCause()).orElse(e).getMessage()));
+} catch (InterruptedException e) {
+hangUp(); // the response is still pending
+throw e;
+} finally { lock.unlock(); }
+}
 
     private Failure failure(String path, String why) {
         return failures.of(path, why, bridge.trouble());
     }
 
     private void hangUp() {
-        if (open.isPresent()) {
-            var _ = open.get().close();
-        }
+        open.ifPresent(Link::close);
         open = Optional.empty();
     }
 
@@ -166,66 +131,45 @@ public final class HttpConnection implements AutoCloseable {
         end.run();
     }
 
-    private static final class Pipeline extends ChannelInitializer<LocalChannel> {
-        private final Server server;
-        private final Optional<SslContext> tls;
-        private final AtomicReference<CompletableFuture<Response>> answer;
 
-        Pipeline(
-                Server server,
-                Optional<SslContext> tls,
-                AtomicReference<CompletableFuture<Response>> answer) {
-            this.server = server;
-            this.tls = tls;
-            this.answer = answer;
-        }
+/** One connection, opened by its first request. */
+private final class Link {
+private final Optional<SslContext> tls;
+private final CompletableFuture<ByteChannel> raw = new CompletableFuture<>();
+private final Runnable closer = this::close;
+private Optional<ByteChannel> channel = Optional.empty();
 
-        @Override
-        protected void initChannel(LocalChannel channel) {
-            if (tls.isPresent()) {
-                SslHandler handler =
-                        tls.get().newHandler(channel.alloc(), server.name(), server.port());
-                SSLEngine engine = handler.engine();
-                SSLParameters parameters = engine.getSSLParameters();
-                parameters.setEndpointIdentificationAlgorithm("HTTPS");
-                engine.setSSLParameters(parameters);
-                channel.pipeline().addLast(handler);
-            }
-            channel.pipeline()
-                    .addLast(new HttpClientCodec(), new HttpObjectAggregator(LARGEST))
-                    .addLast(new Answer(answer));
-        }
-    }
+Link(Optional<SslContext> tls) { this.tls = tls; bridge.connections.add(closer); }
 
-    private static final class Answer extends SimpleChannelInboundHandler<FullHttpResponse> {
-        private final AtomicReference<CompletableFuture<Response>> answer;
+HttpReply get(String path, Duration wait) throws ExecutionException, TimeoutException, InterruptedException {
+var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
+request.headers().set(HttpHeaderNames.HOST, server.authority());
+var task = new FutureTask<>(() -> HttpExchange.send(connect(), request));
+Thread.ofVirtual().name("http").start(task);
+return task.get(wait.toNanos(), TimeUnit.NANOSECONDS);
+}
 
-        Answer(AtomicReference<CompletableFuture<Response>> answer) {
-            this.answer = answer;
-        }
+private ByteChannel connect() throws Failure, IOException, InterruptedException {
+if (channel.isEmpty()) {
+ByteChannel opened = bridge.open();
+raw.complete(opened);
+channel = Optional.of(tls.isPresent() ? TlsChannel.over(opened, engine()) : opened);
+}
+return channel.get();
+}
 
-        private CompletableFuture<Response> expected() {
-            return Objects.requireNonNull(answer.get());
-        }
+private SSLEngine engine() {
+SSLEngine engine = tls.orElseThrow().newEngine(ByteBufAllocator.DEFAULT, server.name(), server.port());
+SSLParameters parameters = engine.getSSLParameters();
+parameters.setEndpointIdentificationAlgorithm("HTTPS");
+engine.setSSLParameters(parameters);
+return engine;
+}
 
-        @Override
-        protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
-            expected()
-                    .complete(
-                            new Response(
-                                    response.status().code(),
-                                    response.content().toString(StandardCharsets.UTF_8)));
-        }
-
-        @Override
-        public void channelInactive(ChannelHandlerContext context) {
-            expected().completeExceptionally(new IllegalStateException("the connection ended"));
-        }
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            expected().completeExceptionally(cause);
-            var _ = context.close();
-        }
-    }
+/** Never blocks. A connection that is still being opened is closed once it is open. */
+void close() {
+bridge.connections.remove(closer);
+var _ = raw.thenAcceptAsync(NettyBridge::end, Thread::startVirtualThread);
+}
+}
 }

@@ -54,8 +54,11 @@ public final class NettyBridge implements AutoCloseable {
             new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<ByteChannel>> opened =
             new AtomicReference<>(Optional.empty());
-    private final Set<Crossing> crossings = ConcurrentHashMap.newKeySet();
+    private final Dial dial;
     private final Channel server;
+
+/** For each open connection, the action that closes it. */
+final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
     /**
      * @param first an open connection, for whoever comes first; empty to open none before it is
@@ -63,7 +66,7 @@ public final class NettyBridge implements AutoCloseable {
      * @param dial makes more when that one has ended
      */
     public NettyBridge(Optional<ByteChannel> first, Dial dial) {
-        opened.set(first);
+        this.dial = dial; opened.set(first);
         server =
                 new ServerBootstrap()
                         .group(group)
@@ -72,7 +75,7 @@ public final class NettyBridge implements AutoCloseable {
                                 new ChannelInitializer<LocalChannel>() {
                                     @Override
                                     protected void initChannel(LocalChannel channel) {
-                                        channel.pipeline().addLast(new Crossing(dial));
+                                        channel.pipeline().addLast(new Crossing());
                                     }
                                 })
                         .bind(address)
@@ -95,11 +98,11 @@ public final class NettyBridge implements AutoCloseable {
 
     /** Ends the connections that there are now, after what is under way had time to end. */
     public void leave(Duration grace) {
-        List<Crossing> now = List.copyOf(crossings);
+        List<Runnable> now = List.copyOf(connections);
         if (!now.isEmpty() && !group.isShuttingDown()) {
             var _ =
                     group.schedule(
-                            () -> now.forEach(Crossing::leave),
+                            () -> now.forEach(Runnable::run),
                             grace.toNanos(),
                             TimeUnit.NANOSECONDS);
         }
@@ -112,7 +115,17 @@ public final class NettyBridge implements AutoCloseable {
         var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    private static void end(ByteChannel channel) {
+    /** Returns the initial connection if it is still unused, or else opens a new one. */
+ByteChannel open() throws Failure, InterruptedException {
+Optional<ByteChannel> waiting = Objects.requireNonNull(opened.getAndSet(Optional.empty()));
+try {
+ByteChannel channel = waiting.isPresent() ? waiting.get() : dial.open();
+trouble.set(Optional.empty());
+return channel;
+} catch (Failure e) { trouble.set(Optional.of(e)); throw e; }
+}
+
+static void end(ByteChannel channel) {
         try {
             channel.close();
         } catch (IOException e) {
@@ -122,18 +135,16 @@ public final class NettyBridge implements AutoCloseable {
 
     /** One connection. */
     private final class Crossing extends ChannelInboundHandlerAdapter {
-        private final Dial dial;
-        private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
+        private final Runnable closer = this::leave;
+private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
         private volatile Optional<ByteChannel> far = Optional.empty();
         private volatile boolean over;
 
-        Crossing(Dial dial) {
-            this.dial = dial;
-        }
+        
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
-            boolean _ = crossings.add(this);
+            boolean _ = connections.add(closer);
             Thread.ofVirtual().name("bridge-in").start(() -> inward(context));
         }
 
@@ -151,7 +162,7 @@ public final class NettyBridge implements AutoCloseable {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            boolean _ = crossings.remove(this);
+            boolean _ = connections.remove(closer);
             over = true;
             outgoing.add(END);
             leave();
@@ -167,12 +178,7 @@ public final class NettyBridge implements AutoCloseable {
         }
 
         private void inward(ChannelHandlerContext context) {
-            try {
-                Optional<ByteChannel> waiting =
-                        Objects.requireNonNull(opened.getAndSet(Optional.empty()));
-                ByteChannel channel = waiting.isPresent() ? waiting.get() : dial.open();
-                far = Optional.of(channel);
-                trouble.set(Optional.empty());
+            try { ByteChannel channel = open(); far = Optional.of(channel);
                 if (over) {
                     NettyBridge.end(channel);
                     return;
@@ -187,9 +193,7 @@ public final class NettyBridge implements AutoCloseable {
                     }
                     load.clear();
                 }
-            } catch (Failure e) {
-                trouble.set(Optional.of(e));
-            } catch (IOException | RuntimeException e) {
+            } catch (Failure | IOException | RuntimeException e) {
                 // The connection is over; who waits for an answer is told by Netty.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -103,14 +103,14 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
             headers.put("Content-Type", "application/json");
         }
         headers.putAll(args.headers());
-        HostHttpClient.Request request =
-                new HostHttpClient.Request(
+        RedirectFollower.Request request =
+                new RedirectFollower.Request(
                         args.method(), headers, body(args), Set.copyOf(args.statusCode()));
         try {
-            HostHttpClient client =
-                    new HostHttpClient(
+            RedirectFollower client =
+                    new RedirectFollower(
                             host, () -> UriTls.of(call), Duration.ofSeconds(args.timeout()));
-            HostHttpClient.Answered answered = client.ask(RequestTarget.of(args.url()), request);
+            RedirectFollower.Answered answered = client.ask(RequestTarget.of(args.url()), request);
             return UriResult.answered(answered, args, since(start));
         } catch (IOException e) {
             return UriResult.silent(args.url(), String.valueOf(e.getMessage()), since(start));

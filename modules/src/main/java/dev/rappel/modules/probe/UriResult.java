@@ -1,5 +1,6 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.modules.net.HttpReply;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import java.time.Duration;
@@ -23,7 +24,7 @@ public record UriResult(
         shown = List.copyOf(shown);
     }
 
-    static UriResult answered(HostHttpClient.Answered answered, UriArguments args, Duration took) {
+    static UriResult answered(RedirectFollower.Answered answered, UriArguments args, Duration took) {
         HttpReply answer = answered.answer();
         Value json = answer.isJson() ? JsonValues.read(answer.text()) : new Value.Nothing();
         return new UriResult(

@@ -1,4 +1,4 @@
-package dev.rappel.modules.probe;
+package dev.rappel.modules.net;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -13,19 +13,19 @@ import java.util.regex.Pattern;
  * @param headers by their names in small letters
  * @param text the body
  */
-record HttpReply(int status, Map<String, String> headers, String text) {
+public record HttpReply(int status, Map<String, String> headers, String text) {
     private static final Pattern CHARSET =
             Pattern.compile("charset=\"?([A-Za-z0-9._:-]+)", Pattern.CASE_INSENSITIVE);
 
-    HttpReply {
+    public HttpReply {
         headers = Map.copyOf(headers);
     }
 
-    Optional<String> header(String name) {
+    public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
-    boolean isJson() {
+    public boolean isJson() {
         return header("content-type")
                 .map(t -> t.split(";", 2)[0].strip())
                 .filter(t -> t.endsWith("/json") || t.endsWith("+json"))

@@ -1,5 +1,7 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.modules.net.HttpReply;
+import dev.rappel.modules.net.HttpExchange;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.tls.TlsSettings;
@@ -26,7 +28,7 @@ import java.util.Set;
  * @param tls asked only where the address is one of https
  * @param timeout for everything together, redirections too
  */
-record HostHttpClient(HostAccess host, Tls tls, Duration timeout) {
+record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
     private static final int REDIRECTIONS = 5;
     private static final Set<String> ANYBODYS = Set.of("accept", "accept-language", "user-agent");
     private static final Set<Integer> ELSEWHERE = Set.of(301, 302, 303, 307, 308);
@@ -99,9 +101,7 @@ record HostHttpClient(HostAccess host, Tls tls, Duration timeout) {
                 () -> {
                     ByteChannel channel =
                             client == null ? raw : client.over(raw, target.host(), target.port());
-                    try (HttpExchange exchange = new HttpExchange(channel)) {
-                        return exchange.ask(message(target, request, headers));
-                    }
+                    return HttpExchange.send(channel, message(target, request, headers));
                 });
     }
 

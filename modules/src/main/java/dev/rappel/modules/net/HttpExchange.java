@@ -1,4 +1,4 @@
-package dev.rappel.modules.probe;
+package dev.rappel.modules.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,8 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** One request of HTTP/1.1 and its answer, over a connection that is used for nothing else. */
-final class HttpExchange implements AutoCloseable {
+/** The HTTP/1.1 client: sends one request over a blocking channel and reads the response. */
+public final class HttpExchange {
     /** More of an answer is not worth keeping in a run's memory. */
     static final int LARGEST = 4 << 20;
 
@@ -31,7 +31,7 @@ final class HttpExchange implements AutoCloseable {
                     new HttpClientCodec(LONGEST_LINE, LONGEST_HEAD, 1 << 13, false),
                     new HttpObjectAggregator(LARGEST));
 
-    HttpExchange(ByteChannel channel) {
+    private HttpExchange(ByteChannel channel) {
         this.channel = channel;
     }
 
@@ -40,7 +40,12 @@ final class HttpExchange implements AutoCloseable {
      *
      * @throws IOException when there is none, with a message for people
      */
-    HttpReply ask(FullHttpRequest request) throws IOException {
+    public static HttpReply send(ByteChannel channel, FullHttpRequest request) throws IOException {
+HttpExchange exchange = new HttpExchange(channel);
+try { return exchange.send(request); } finally { boolean _ = exchange.codec.finishAndReleaseAll(); }
+}
+
+private HttpReply send(FullHttpRequest request) throws IOException {
         boolean _ = codec.writeOutbound(request);
         for (ByteBuf part = codec.readOutbound(); part != null; part = codec.readOutbound()) {
             for (ByteBuffer bytes : part.nioBuffers()) {
@@ -122,8 +127,5 @@ final class HttpExchange implements AutoCloseable {
         return HttpReply.of(response.status().code(), headers, body);
     }
 
-    @Override
-    public void close() {
-        boolean _ = codec.finishAndReleaseAll();
-    }
+    
 }
