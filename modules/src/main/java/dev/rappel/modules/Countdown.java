@@ -11,6 +11,16 @@ public final class Countdown {
         this.limit = limit;
     }
 
+    /** Starts a countdown that only measures elapsed time. */
+    public static Countdown stopwatch() {
+        return new Countdown(Duration.ZERO);
+    }
+
+    /** The time left; negative once the limit has passed. */
+    public Duration remaining() {
+        return limit.minus(elapsed());
+    }
+
     public Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - start);
     }

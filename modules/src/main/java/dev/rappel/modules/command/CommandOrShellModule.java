@@ -13,6 +13,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
 import dev.rappel.modules.host.PossibleReboot;
@@ -253,9 +254,9 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
 
     private static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {
         Instant start = Instant.now();
-        long before = System.nanoTime();
+        Countdown time = Countdown.stopwatch();
         ScriptResult reply = host.run(script);
-        double seconds = Math.round((System.nanoTime() - before) / 1e6) / 1e3;
+        double seconds = Math.round(time.elapsed().toNanos() / 1e6) / 1e3;
         return new Ran(
                 reply.status(),
                 CommandResultFormat.trimmed(reply.out()),

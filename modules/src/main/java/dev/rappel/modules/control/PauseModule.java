@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import java.time.Duration;
@@ -56,14 +57,14 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     public Value.Fields act(HostAccess host, ModuleCall<PauseArguments> call, Act act)
             throws Failure, InterruptedException {
         PauseArguments args = call.args();
-        long start = System.nanoTime();
+        Countdown time = Countdown.stopwatch();
         String typed = "";
         if (args.asks()) {
             typed = ask(host, args);
         } else {
             sleep(host, args.time().orElse(Duration.ZERO));
         }
-        return outcome(typed, Duration.ofNanos(System.nanoTime() - start));
+        return outcome(typed, time.elapsed());
     }
 
     /** Asks the person; where nobody is there the time goes by as it does when nobody answers. */

@@ -6,30 +6,17 @@ import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
 import java.util.concurrent.FutureTask;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.local.LocalChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslHandler;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -39,7 +26,6 @@ import javax.net.ssl.SSLParameters;
  * when it has ended. Safe for many threads.
  */
 public final class HttpConnection implements AutoCloseable {
-    
 
     private final NettyBridge bridge;
     private final Server server;
@@ -92,24 +78,32 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     private HttpReply request(String path, Duration wait) throws Failure, InterruptedException {
-lock.lockInterruptibly();
-try {
-if (open.isPresent()) {
-try { return open.get().get(path, wait); }
-catch (ExecutionException | TimeoutException stale) {
-hangUp(); // probably closed while idle
-}
-}
-open = Optional.of(new Link(server.tls().context()));
-return open.get().get(path, wait);
-} catch (ExecutionException | TimeoutException e) {
-hangUp();
-throw failure(path, e instanceof TimeoutException ? "no answer in time" : String.valueOf(Optional.ofNullable(e.getCause()).orElse(e).getMessage()));
-} catch (InterruptedException e) {
-hangUp(); // the response is still pending
-throw e;
-} finally { lock.unlock(); }
-}
+        lock.lockInterruptibly();
+        try {
+            if (open.isPresent()) {
+                try {
+                    return open.get().get(path, wait);
+                } catch (ExecutionException | TimeoutException stale) {
+                    hangUp(); // probably closed while idle
+                }
+            }
+            open = Optional.of(new Link(server.tls().context()));
+            return open.get().get(path, wait);
+        } catch (ExecutionException | TimeoutException e) {
+            hangUp();
+            throw failure(
+                    path,
+                    e instanceof TimeoutException
+                            ? "no answer in time"
+                            : String.valueOf(
+                                    Optional.ofNullable(e.getCause()).orElse(e).getMessage()));
+        } catch (InterruptedException e) {
+            hangUp(); // the response is still pending
+            throw e;
+        } finally {
+            lock.unlock();
+        }
+    }
 
     private Failure failure(String path, String why) {
         return failures.of(path, why, bridge.trouble());
@@ -131,45 +125,50 @@ throw e;
         end.run();
     }
 
+    /** One connection, opened by its first request. */
+    private final class Link {
+        private final Optional<SslContext> tls;
+        private final CompletableFuture<ByteChannel> raw = new CompletableFuture<>();
+        private final Runnable closer = this::close;
+        private Optional<ByteChannel> channel = Optional.empty();
 
-/** One connection, opened by its first request. */
-private final class Link {
-private final Optional<SslContext> tls;
-private final CompletableFuture<ByteChannel> raw = new CompletableFuture<>();
-private final Runnable closer = this::close;
-private Optional<ByteChannel> channel = Optional.empty();
+        Link(Optional<SslContext> tls) {
+            this.tls = tls;
+            bridge.connections.add(closer);
+        }
 
-Link(Optional<SslContext> tls) { this.tls = tls; bridge.connections.add(closer); }
+        HttpReply get(String path, Duration wait)
+                throws ExecutionException, TimeoutException, InterruptedException {
+            var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
+            request.headers().set(HttpHeaderNames.HOST, server.authority());
+            var task = new FutureTask<>(() -> HttpExchange.send(connect(), request));
+            Thread.ofVirtual().name("http").start(task);
+            return task.get(wait.toNanos(), TimeUnit.NANOSECONDS);
+        }
 
-HttpReply get(String path, Duration wait) throws ExecutionException, TimeoutException, InterruptedException {
-var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
-request.headers().set(HttpHeaderNames.HOST, server.authority());
-var task = new FutureTask<>(() -> HttpExchange.send(connect(), request));
-Thread.ofVirtual().name("http").start(task);
-return task.get(wait.toNanos(), TimeUnit.NANOSECONDS);
-}
+        private ByteChannel connect() throws Failure, IOException, InterruptedException {
+            if (channel.isEmpty()) {
+                ByteChannel opened = bridge.open();
+                raw.complete(opened);
+                channel = Optional.of(tls.isPresent() ? TlsChannel.over(opened, engine()) : opened);
+            }
+            return channel.get();
+        }
 
-private ByteChannel connect() throws Failure, IOException, InterruptedException {
-if (channel.isEmpty()) {
-ByteChannel opened = bridge.open();
-raw.complete(opened);
-channel = Optional.of(tls.isPresent() ? TlsChannel.over(opened, engine()) : opened);
-}
-return channel.get();
-}
+        private SSLEngine engine() {
+            SSLEngine engine =
+                    tls.orElseThrow()
+                            .newEngine(ByteBufAllocator.DEFAULT, server.name(), server.port());
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            engine.setSSLParameters(parameters);
+            return engine;
+        }
 
-private SSLEngine engine() {
-SSLEngine engine = tls.orElseThrow().newEngine(ByteBufAllocator.DEFAULT, server.name(), server.port());
-SSLParameters parameters = engine.getSSLParameters();
-parameters.setEndpointIdentificationAlgorithm("HTTPS");
-engine.setSSLParameters(parameters);
-return engine;
-}
-
-/** Never blocks. A connection that is still being opened is closed once it is open. */
-void close() {
-bridge.connections.remove(closer);
-var _ = raw.thenAcceptAsync(NettyBridge::end, Thread::startVirtualThread);
-}
-}
+        /** Never blocks. A connection that is still being opened is closed once it is open. */
+        void close() {
+            bridge.connections.remove(closer);
+            var _ = raw.thenAcceptAsync(NettyBridge::end, Thread::startVirtualThread);
+        }
+    }
 }

@@ -41,11 +41,15 @@ public final class HttpExchange {
      * @throws IOException when there is none, with a message for people
      */
     public static HttpReply send(ByteChannel channel, FullHttpRequest request) throws IOException {
-HttpExchange exchange = new HttpExchange(channel);
-try { return exchange.send(request); } finally { boolean _ = exchange.codec.finishAndReleaseAll(); }
-}
+        HttpExchange exchange = new HttpExchange(channel);
+        try {
+            return exchange.send(request);
+        } finally {
+            boolean _ = exchange.codec.finishAndReleaseAll();
+        }
+    }
 
-private HttpReply send(FullHttpRequest request) throws IOException {
+    private HttpReply send(FullHttpRequest request) throws IOException {
         boolean _ = codec.writeOutbound(request);
         for (ByteBuf part = codec.readOutbound(); part != null; part = codec.readOutbound()) {
             for (ByteBuffer bytes : part.nioBuffers()) {
@@ -126,6 +130,4 @@ private HttpReply send(FullHttpRequest request) throws IOException {
         response.content().readBytes(body);
         return HttpReply.of(response.status().code(), headers, body);
     }
-
-    
 }

@@ -57,8 +57,8 @@ public final class NettyBridge implements AutoCloseable {
     private final Dial dial;
     private final Channel server;
 
-/** For each open connection, the action that closes it. */
-final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
+    /** For each open connection, the action that closes it. */
+    final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
     /**
      * @param first an open connection, for whoever comes first; empty to open none before it is
@@ -66,7 +66,8 @@ final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
      * @param dial makes more when that one has ended
      */
     public NettyBridge(Optional<ByteChannel> first, Dial dial) {
-        this.dial = dial; opened.set(first);
+        this.dial = dial;
+        opened.set(first);
         server =
                 new ServerBootstrap()
                         .group(group)
@@ -116,16 +117,19 @@ final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
     }
 
     /** Returns the initial connection if it is still unused, or else opens a new one. */
-ByteChannel open() throws Failure, InterruptedException {
-Optional<ByteChannel> waiting = Objects.requireNonNull(opened.getAndSet(Optional.empty()));
-try {
-ByteChannel channel = waiting.isPresent() ? waiting.get() : dial.open();
-trouble.set(Optional.empty());
-return channel;
-} catch (Failure e) { trouble.set(Optional.of(e)); throw e; }
-}
+    ByteChannel open() throws Failure, InterruptedException {
+        Optional<ByteChannel> waiting = Objects.requireNonNull(opened.getAndSet(Optional.empty()));
+        try {
+            ByteChannel channel = waiting.isPresent() ? waiting.get() : dial.open();
+            trouble.set(Optional.empty());
+            return channel;
+        } catch (Failure e) {
+            trouble.set(Optional.of(e));
+            throw e;
+        }
+    }
 
-static void end(ByteChannel channel) {
+    static void end(ByteChannel channel) {
         try {
             channel.close();
         } catch (IOException e) {
@@ -136,11 +140,9 @@ static void end(ByteChannel channel) {
     /** One connection. */
     private final class Crossing extends ChannelInboundHandlerAdapter {
         private final Runnable closer = this::leave;
-private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
+        private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
         private volatile Optional<ByteChannel> far = Optional.empty();
         private volatile boolean over;
-
-        
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
@@ -178,7 +180,9 @@ private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
         }
 
         private void inward(ChannelHandlerContext context) {
-            try { ByteChannel channel = open(); far = Optional.of(channel);
+            try {
+                ByteChannel channel = open();
+                far = Optional.of(channel);
                 if (over) {
                     NettyBridge.end(channel);
                     return;

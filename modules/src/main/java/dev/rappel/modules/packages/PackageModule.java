@@ -17,6 +17,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.PlannedUnitState;
@@ -190,14 +191,14 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             throws Failure, InterruptedException {
         Duration given = Duration.ofSeconds(call.args().lockTimeout());
         Script busy = script("busy", SHORT, "", call, List.of()).having(Script.Impact.NONE);
-        long start = System.nanoTime();
+        Countdown time = new Countdown(given);
         while (true) {
             String holder = host.run(busy).out().strip();
-            Duration gone = Duration.ofNanos(System.nanoTime() - start);
+
             if (holder.isEmpty()) {
                 return;
             }
-            if (gone.compareTo(given) >= 0) {
+            if (time.isOver()) {
                 throw Failure.of(Failure.Kind.REFUSED, "the packages were not changed")
                         .why(
                                 holder
@@ -206,9 +207,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                                         + "s so far")
                         .help("wait for it to end, or give it more time with `lock_timeout`");
             }
-            host.reportProgress(
-                    "waiting for %s (%d/%ds)"
-                            .formatted(holder, gone.toSeconds(), given.toSeconds()));
+            host.reportProgress("waiting for " + holder + " " + time);
             host.pause(PAUSE);
         }
     }

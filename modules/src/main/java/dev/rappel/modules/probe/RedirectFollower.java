@@ -1,9 +1,10 @@
 package dev.rappel.modules.probe;
 
-import dev.rappel.modules.net.HttpReply;
-import dev.rappel.modules.net.HttpExchange;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.net.HttpExchange;
+import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.tls.TlsSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -57,12 +58,12 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
      */
     Answered ask(RequestTarget first, Request request)
             throws Failure, IOException, InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
+        Countdown time = new Countdown(timeout);
         RequestTarget target = first;
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
         boolean follows = request.method().equals("GET") || request.method().equals("HEAD");
         for (int i = 0; ; i++) {
-            HttpReply answer = once(target, request, headers, end);
+            HttpReply answer = once(target, request, headers, time);
             String location = answer.header("location").orElse("");
             if (!follows
                     || !ELSEWHERE.contains(answer.status())
@@ -91,13 +92,13 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
     }
 
     private HttpReply once(
-            RequestTarget target, Request request, Map<String, String> headers, long end)
+            RequestTarget target, Request request, Map<String, String> headers, Countdown time)
             throws Failure, IOException, InterruptedException {
         TlsSettings client = target.tls() ? tls.client() : null;
-        ByteChannel raw = host.connect(target.host(), target.port(), left(end));
+        ByteChannel raw = host.connect(target.host(), target.port(), left(time));
         return ChannelTimeout.talk(
                 raw,
-                left(end),
+                left(time),
                 () -> {
                     ByteChannel channel =
                             client == null ? raw : client.over(raw, target.host(), target.port());
@@ -105,12 +106,12 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
                 });
     }
 
-    private Duration left(long end) throws SocketTimeoutException {
-        long left = end - System.nanoTime();
-        if (left <= 0) {
+    private Duration left(Countdown time) throws SocketTimeoutException {
+        Duration left = time.remaining();
+        if (!left.isPositive()) {
             throw new SocketTimeoutException("no answer within " + timeout.toSeconds() + "s");
         }
-        return Duration.ofNanos(left);
+        return left;
     }
 
     private static FullHttpRequest message(

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import java.io.IOException;
 import java.time.Duration;
@@ -97,7 +98,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     private static UriResult ask(HostAccess host, ModuleCall<UriArguments> call)
             throws Failure, InterruptedException {
         UriArguments args = call.args();
-        long start = System.nanoTime();
+        Countdown time = Countdown.stopwatch();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         if (args.body().isPresent() && args.bodyFormat() == UriArguments.BodyFormat.JSON) {
             headers.put("Content-Type", "application/json");
@@ -111,14 +112,14 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
                     new RedirectFollower(
                             host, () -> UriTls.of(call), Duration.ofSeconds(args.timeout()));
             RedirectFollower.Answered answered = client.ask(RequestTarget.of(args.url()), request);
-            return UriResult.answered(answered, args, since(start));
+            return UriResult.answered(answered, args, time.elapsed());
         } catch (IOException e) {
-            return UriResult.silent(args.url(), String.valueOf(e.getMessage()), since(start));
+            return UriResult.silent(args.url(), String.valueOf(e.getMessage()), time.elapsed());
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.FAILED) {
                 throw failure;
             }
-            return UriResult.silent(args.url(), failure.getMessage(), since(start));
+            return UriResult.silent(args.url(), failure.getMessage(), time.elapsed());
         }
     }
 
@@ -133,10 +134,6 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
             case Value.Scalar scalar -> scalar.written();
             default -> "";
         };
-    }
-
-    private static Duration since(long start) {
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     private static String subject(ModuleCall<UriArguments> call) {

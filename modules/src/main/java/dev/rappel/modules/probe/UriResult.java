@@ -24,7 +24,8 @@ public record UriResult(
         shown = List.copyOf(shown);
     }
 
-    static UriResult answered(RedirectFollower.Answered answered, UriArguments args, Duration took) {
+    static UriResult answered(
+            RedirectFollower.Answered answered, UriArguments args, Duration took) {
         HttpReply answer = answered.answer();
         Value json = answer.isJson() ? JsonValues.read(answer.text()) : new Value.Nothing();
         return new UriResult(

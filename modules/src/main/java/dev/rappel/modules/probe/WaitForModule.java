@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import java.time.Duration;
@@ -66,8 +67,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     public Value.Fields act(HostAccess host, ModuleCall<WaitForArguments> call, Act act)
             throws Failure, InterruptedException {
         WaitForArguments args = call.args();
-        Duration timeout = Duration.ofSeconds(args.timeout());
-        long start = System.nanoTime();
+        Countdown time = new Countdown(Duration.ofSeconds(args.timeout()));
         if (args.delay() > 0) {
             host.reportProgress("waiting " + args.delay() + "s before the first look");
             host.pause(Duration.ofSeconds(args.delay()));
@@ -75,13 +75,13 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         String before = "";
         long reportedSecond = -1;
         while (true) {
-            Duration left = timeout.minus(since(start));
-            ProbeResult sight = look(host, args, before, left);
+
+            ProbeResult sight = look(host, args, before, time.remaining());
             if (sight.so()) {
-                return outcome(args, since(start));
+                return outcome(args, time.elapsed());
             }
-            Duration used = since(start);
-            if (used.compareTo(timeout) >= 0) {
+            Duration used = time.elapsed();
+            if (time.isOver()) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
                                 "waited "
@@ -120,10 +120,6 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         }
         int looks = Math.clamp(left.dividedBy(Duration.ofMillis(50)), 1, PathProbe.LOOKS);
         return PathProbe.read(args, host.run(PathProbe.script(args, before, looks)));
-    }
-
-    private static Duration since(long start) {
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     private static String subject(WaitForArguments args) {

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.PlannedLink;
 import java.nio.file.FileSystems;
@@ -164,7 +165,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<SystemdArguments> call, Act act)
             throws Failure, InterruptedException {
-        long start = System.nanoTime();
+        Countdown time = Countdown.stopwatch();
         StepRunner.run(
                 host,
                 call.args().name().map(UnitName::withType).orElse(act.subject())
@@ -178,16 +179,16 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
         }
         return switch (verb.get()) {
             case START -> {
-                UnitWatch.until(host, call.args(), "active", start);
+                UnitWatch.until(host, call.args(), "active", time);
                 yield new ResultBuilder().put("started", true).fields();
             }
             case RESTART -> {
-                UnitWatch.until(host, call.args(), "active", start);
+                UnitWatch.until(host, call.args(), "active", time);
                 yield new ResultBuilder().put("restarted", true).fields();
             }
             case RELOAD -> new ResultBuilder().put(UnitReload.RELOADED, true).fields();
             case STOP -> {
-                UnitWatch.until(host, call.args(), "inactive", start);
+                UnitWatch.until(host, call.args(), "inactive", time);
                 yield new ResultBuilder().put(UnitChangePlanner.STOPPED, true).fields();
             }
             case ENABLE, DISABLE, MASK, UNMASK, DAEMON_RELOAD -> ModuleCall.nothing();

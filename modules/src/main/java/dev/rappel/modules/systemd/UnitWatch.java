@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.NameValueParser;
 import java.time.Duration;
 import java.util.List;
@@ -26,10 +27,10 @@ final class UnitWatch {
     private UnitWatch() {}
 
     /**
-     * @param start by {@link System#nanoTime}, before systemd was asked for it: all that the
-     *     journal says since then belongs to it
+     * @param time started before systemd was asked for it: all that the journal says since then
+     *     belongs to it
      */
-    static void until(HostAccess host, SystemdArguments args, String wanted, long start)
+    static void until(HostAccess host, SystemdArguments args, String wanted, Countdown time)
             throws Failure, InterruptedException {
         String unit = UnitChangePlanner.unit(args);
         while (true) {
@@ -40,7 +41,7 @@ final class UnitWatch {
                                     List.of(new Value.Text(unit), new Value.Text(wanted)),
                                     UnitChangePlanner.environment(args),
                                     ONE_LOOK));
-            Duration used = Duration.ofNanos(System.nanoTime() - start);
+            Duration used = time.elapsed();
             Map<String, String> said = NameValueParser.pairs(reply);
             if (isThere(host, unit, wanted, said, used)) {
                 return;

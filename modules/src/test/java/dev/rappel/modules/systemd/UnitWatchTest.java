@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.LocalHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ class UnitWatchTest {
         Failure failure =
                 catchThrowableOfType(
                         Failure.class,
-                        () -> UnitWatch.until(host, APP, "active", System.nanoTime()));
+                        () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch()));
         assertThat(failure).isNotNull();
         assertThat(failure.why()).contains("TimeoutStartSec, 1min 30s");
         assertThat(failure.help()).contains("`drop_ins`");
@@ -68,7 +69,7 @@ class UnitWatchTest {
             Failure failure =
                     catchThrowableOfType(
                             Failure.class,
-                            () -> UnitWatch.until(host, APP, "active", System.nanoTime()));
+                            () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch()));
             assertThat(failure).isNotNull();
             assertThat(failure.why()).isEqualTo("its start command ended with status 1");
         }
@@ -91,7 +92,9 @@ class UnitWatchTest {
                     Failure failure =
                             catchThrowableOfType(
                                     Failure.class,
-                                    () -> UnitWatch.until(host, APP, "active", System.nanoTime()));
+                                    () ->
+                                            UnitWatch.until(
+                                                    host, APP, "active", Countdown.stopwatch()));
                     assertThat(failure).isNotNull();
                     assertThat(failure.why()).isEqualTo(why);
                 });
@@ -113,7 +116,7 @@ class UnitWatchTest {
                 },
                 APP,
                 "active",
-                System.nanoTime());
+                Countdown.stopwatch());
         assertThat(looks).isEmpty();
     }
 }

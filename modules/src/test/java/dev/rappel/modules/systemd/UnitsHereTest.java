@@ -12,6 +12,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.LocalHost;
 import dev.rappel.modules.Rounds;
 import dev.rappel.modules.file.PlannedLink;
@@ -383,9 +384,10 @@ class UnitsHereTest {
                         "failed\nStateChangeTimestampMonotonic=3");
         // It did not stop cleanly, and waits for its turn to be started again.
         Files.writeString(folder.resolve("dependents"), dependents + "Job=7\n");
-        UnitWatch.until(host, start.args(), "active", System.nanoTime());
+        UnitWatch.until(host, start.args(), "active", Countdown.stopwatch());
         Files.writeString(folder.resolve("dependents"), dependents);
-        assertThatThrownBy(() -> UnitWatch.until(host, start.args(), "active", System.nanoTime()))
+        assertThatThrownBy(
+                        () -> UnitWatch.until(host, start.args(), "active", Countdown.stopwatch()))
                 .hasMessageStartingWith("db@2.service failed when app.service was started");
     }
 
