@@ -2,4 +2,4 @@ args:
   path: /etc/app.conf
   block: x
   marker: a
-refused: '`marker` needs `{mark}`, and another word for the beginning than for the end: else the block is not found again'
+refused: '`marker` must contain `{mark}`, and `marker_begin` must differ from `marker_end`, or the block cannot be found again'

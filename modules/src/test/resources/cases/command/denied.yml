@@ -1,6 +1,6 @@
 args:
   cmd: x
   creates: /root/a
-fails: 'cannot tell whether the command is needed: `creates` or `removes` is where this user may not look'
+fails: 'cannot determine whether the command is needed: permission denied on the path in `creates` or `removes`'
 reply: |
   denied

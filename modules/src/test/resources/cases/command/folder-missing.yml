@@ -1,6 +1,6 @@
 args:
   cmd: x
   chdir: /srv/app
-blocked: there is no folder /srv/app to run it in (for now)
+blocked: the working directory /srv/app does not exist (for now)
 reply: |
   folder

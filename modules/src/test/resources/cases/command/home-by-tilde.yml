@@ -1,3 +1,3 @@
 args:
   cmd: touch ~/x
-refused: 'only a shell knows what `~/` stands for, and none reads `cmd`: write `shell:` instead of `command:`, or quote it with `''` if it is meant as it stands'
+refused: 'only a shell can interpret `~/`, and no shell runs `cmd`: use `shell:` instead of `command:`, or put it in single quotes to pass it literally'

@@ -1,3 +1,3 @@
 args:
   cmd: mkdir -p "$HOME/x"
-refused: 'only a shell knows what `$NAME` stands for, and none reads `cmd`: write `shell:` instead of `command:`, or quote it with `''` if it is meant as it stands'
+refused: 'only a shell can interpret `$NAME`, and no shell runs `cmd`: use `shell:` instead of `command:`, or put it in single quotes to pass it literally'

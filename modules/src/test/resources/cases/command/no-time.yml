@@ -1,4 +1,4 @@
 args:
   cmd: x
   deadline: 0s
-refused: '`deadline` must be more than 0 and at most 24h'
+refused: '`deadline` must be greater than 0 and at most 24h'

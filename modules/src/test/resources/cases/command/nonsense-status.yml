@@ -1,4 +1,4 @@
 args:
   cmd: x
   ok: [256]
-refused: '`ok` lists exit statuses, numbers from 0 to 255'
+refused: '`ok` must list exit statuses from 0 to 255'

@@ -1,3 +1,3 @@
 args:
   cmd: echo "a
-refused: '`cmd` has a quote " that is not closed'
+refused: '`cmd` has an unclosed " quote'

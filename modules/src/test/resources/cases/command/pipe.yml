@@ -1,3 +1,3 @@
 args:
   cmd: pg_dump shop > /srv/shop.sql
-refused: 'only a shell knows what `|`, `>` or `&&` means, and none reads `cmd`: write `shell:` instead of `command:`, or quote it with `''` if it is meant as it stands'
+refused: 'only a shell can interpret `|`, `>` or `&&`, and no shell runs `cmd`: use `shell:` instead of `command:`, or put it in single quotes to pass it literally'

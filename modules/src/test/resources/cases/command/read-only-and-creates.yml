@@ -2,4 +2,4 @@ args:
   cmd: x
   creates: /y
   read_only: true
-refused: '`read_only` does not go with `creates`, `removes` or `unless`: such a command is always run'
+refused: '`read_only` cannot be combined with `creates`, `removes` or `unless`: a read-only command always runs'

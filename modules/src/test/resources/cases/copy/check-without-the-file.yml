@@ -2,4 +2,4 @@ args:
   content: a
   dest: /srv/f
   validate: visudo -c
-refused: "`validate` needs `%s` where the new file's path is to stand"
+refused: "`validate` needs `%s` as a placeholder for the new file's path"

@@ -1,4 +1,4 @@
 args:
   content: a
   dest: /srv/
-refused: "`dest` names the file itself, not the folder that it goes into: it must not end with `/`"
+refused: "`dest` must be the file itself, not its directory: it must not end with `/`"

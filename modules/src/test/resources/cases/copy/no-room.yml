@@ -1,7 +1,7 @@
 args:
   content: "text"
   dest: /srv/f
-blocked: "/srv has room for 3 bytes, and /srv/f takes 4 bytes (for now)"
+blocked: "/srv has 3 bytes free, but /srv/f needs 4 bytes (for now)"
 reply: |
   me 0:0:root:root
   owner :

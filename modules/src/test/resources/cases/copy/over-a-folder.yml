@@ -1,7 +1,7 @@
 args:
   content: a
   dest: /srv/f
-blocked: /srv/f is a folder
+blocked: /srv/f is a directory
 reply: |
   me 0:0:root:root
   owner :

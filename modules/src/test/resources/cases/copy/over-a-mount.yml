@@ -1,7 +1,7 @@
 args:
   content: a
   dest: /etc/hosts
-blocked: "something is mounted at /etc/hosts: nothing can take its place (for now)"
+blocked: "a file system is mounted at /etc/hosts, so it cannot be replaced (for now)"
 reply: |
   me 0:0:root:root
   owner :

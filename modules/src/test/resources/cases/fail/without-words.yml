@@ -1,2 +1,2 @@
 args: {}
-blocked: failed as the playbook asks (for now)
+blocked: failed as requested by the playbook (for now)

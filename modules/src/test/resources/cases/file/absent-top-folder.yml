@@ -1,4 +1,4 @@
 args:
   path: /etc
   state: absent
-refused: "/etc is not removed; name something below it"
+refused: "/etc cannot be removed; specify a path below it"

@@ -1,7 +1,7 @@
 args:
   path: /root/x
   mode: "0600"
-fails: 'cannot look at /root/x: Permission denied'
+fails: 'cannot access /root/x: Permission denied'
 reply: |
   me 1000:1000:deploy:deploy
   owner :

@@ -1,3 +1,3 @@
 args:
   path: srv/x
-refused: "`path` must be an absolute path, one that begins with `/`"
+refused: "`path` must be an absolute path, starting with `/`"

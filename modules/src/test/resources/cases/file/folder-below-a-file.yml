@@ -1,7 +1,7 @@
 args:
   path: /srv/app/data
   state: directory
-blocked: /srv/app is not a folder (for now)
+blocked: /srv/app is not a directory (for now)
 reply: |
   me 0:0:root:root
   owner :

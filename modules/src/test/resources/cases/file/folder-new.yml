@@ -13,5 +13,5 @@ reply: |
 acts:
   - kind: CREATE
     subject: '/srv/app'
-    description: 'new folder, 0750, app:staff'
+    description: 'new directory, 0750, app:staff'
 undo: steps

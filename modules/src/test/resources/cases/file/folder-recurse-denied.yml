@@ -3,7 +3,7 @@ args:
   state: directory
   owner: app
   recurse: true
-fails: cannot look at all that is in /srv/app
+fails: cannot list all contents of /srv/app
 reply: |
   me 0:0:root:root
   owner 998:997

@@ -14,5 +14,5 @@ reply: |
 acts:
   - kind: CHANGE
     subject: '/srv/app'
-    description: '2 things in it'
+    description: '2 entries in it'
 undo: steps

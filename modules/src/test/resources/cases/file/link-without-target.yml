@@ -1,4 +1,4 @@
 args:
   path: /srv/current
   state: link
-refused: "`state: link` needs `src`, what the link points to"
+refused: "`state: link` needs `src`, the target of the link"

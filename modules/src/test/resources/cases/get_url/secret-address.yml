@@ -12,5 +12,5 @@ reply: |
 acts:
   - kind: CREATE
     subject: '/opt/app'
-    description: 'new, from a secret address, 0644, root:root'
+    description: 'new, from a secret URL, 0644, root:root'
 undo: steps

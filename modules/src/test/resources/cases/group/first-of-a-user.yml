@@ -3,4 +3,4 @@ reply: |
   me=0
   group=app:x:1500:
   first=ann
-blocked: app is the first group of the user ann (for now)
+blocked: app is the primary group of user ann (for now)

@@ -3,5 +3,5 @@ reply: |
   me=0
 undo: steps
 acts:
-  - {kind: CREATE, subject: group app, description: "new, number 1500"}
+  - {kind: CREATE, subject: group app, description: "new, gid 1500"}
 result: name = app, gid = 1500

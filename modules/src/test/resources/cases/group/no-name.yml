@@ -1,2 +1,2 @@
 args: {name: "-r"}
-refused: "`name` is the name of a user or a group; `-r` is not"
+refused: "`name` must be a valid user or group name, not `-r`"

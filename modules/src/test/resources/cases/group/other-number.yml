@@ -4,4 +4,4 @@ reply: |
   group=app:x:1500:
 undo: steps
 acts:
-  - {kind: CHANGE, subject: group app, description: "number 1500 → 1501"}
+  - {kind: CHANGE, subject: group app, description: "gid 1500 → 1501"}

@@ -4,4 +4,4 @@ reply: |
   group=app:x:1500:ann,bob
 undo: steps
 acts:
-  - {kind: REMOVE, subject: group app, description: number 1500}
+  - {kind: REMOVE, subject: group app, description: gid 1500}

@@ -1,2 +1,2 @@
 args: {name: ["https://example.org/epel-release.rpm"]}
-refused: "`https://example.org/epel-release.rpm` is not a package's name: install a file or a group of packages with `command` and `unless`"
+refused: "`https://example.org/epel-release.rpm` is not a valid package name: install a file or a group of packages with `command` and `unless`"

@@ -1,2 +1,2 @@
 args: {name: ["*"]}
-refused: "`*` stands alone, with `state: latest`"
+refused: "`*` must be the only name and needs `state: latest`"

@@ -1,2 +1,2 @@
 args: {name: [curl, --allow-unauthenticated]}
-refused: "`--allow-unauthenticated` is not a package's name"
+refused: "`--allow-unauthenticated` is not a valid package name"

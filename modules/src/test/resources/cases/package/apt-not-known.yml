@@ -5,4 +5,4 @@ reply: |
   me=0
 err: |
   E: Unable to locate package nope
-fails: "the packages cannot be planned: Unable to locate package nope"
+fails: "cannot plan the package changes: Unable to locate package nope"

@@ -8,4 +8,4 @@ reply: |
 err: |
   No match for argument: nope
   Error: Unable to find a match: nope
-fails: "the packages cannot be planned: Unable to find a match: nope"
+fails: "cannot plan the package changes: Unable to find a match: nope"

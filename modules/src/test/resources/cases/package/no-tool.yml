@@ -5,4 +5,4 @@ reply: |
   me=0
 err: |
   there is neither apt-get, dnf nor zypper
-fails: "the packages cannot be planned: there is neither apt-get, dnf nor zypper"
+fails: "cannot plan the package changes: there is neither apt-get, dnf nor zypper"

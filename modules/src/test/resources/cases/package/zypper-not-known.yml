@@ -7,4 +7,4 @@ reply: |
   <stream>
   <message type="error">No provider of &apos;nope&apos; found.</message>
   </stream>
-fails: "the packages cannot be planned: No provider of 'nope' found."
+fails: "cannot plan the package changes: No provider of 'nope' found."

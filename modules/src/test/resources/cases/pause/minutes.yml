@@ -1,3 +1,3 @@
 args: {minutes: 2}
-acts: [{kind: CHECK, subject: 2m, description: goes by}]
+acts: [{kind: CHECK, subject: 2m, description: pause}]
 undo: nothing

@@ -1,3 +1,3 @@
 args: {seconds: 30}
-acts: [{kind: CHECK, subject: 30s, description: goes by}]
+acts: [{kind: CHECK, subject: 30s, description: pause}]
 undo: nothing

@@ -1,4 +1,4 @@
 args:
   cmd: echo {a,b}
   executable: bash
-refused: '`executable` must be an absolute path, one that begins with `/`'
+refused: '`executable` must be an absolute path, starting with `/`'

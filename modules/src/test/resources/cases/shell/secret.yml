@@ -4,5 +4,5 @@ secret: [cmd]
 acts:
   - kind: CHANGE
     subject: 'a command'
-    description: 'runs a command with a secret in it, which the host''s process list shows while it runs'
+    description: 'runs a command containing a secret, visible in the host''s process list while it runs'
 undo: impossible

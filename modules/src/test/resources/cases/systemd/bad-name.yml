@@ -1,2 +1,2 @@
 args: {name: "a b"}
-refused: "`a b` is not a unit's name"
+refused: "`a b` is not a valid unit name"

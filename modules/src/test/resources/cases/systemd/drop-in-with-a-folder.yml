@@ -1,2 +1,2 @@
 args: {name: app, drop_ins: {"../x.conf": ""}}
-refused: "a drop-in's name ends in `.conf` and has no folder: `../x.conf`"
+refused: "a drop-in's name must end in `.conf` and contain no directory: `../x.conf`"

@@ -20,4 +20,4 @@ reply: |
   ended=exited 3
   note=aa pp
   print=pp
-blocked: "app.service does not stay up: systemd has started it again 57 times so far; its main process ended with status 3 (for now)"
+blocked: "app.service does not stay up: systemd has restarted it 57 times; its main process exited with status 3 (for now)"

@@ -2,4 +2,4 @@ args: {name: app}
 status: 1
 err: |
   System has not been booted with systemd
-fails: "systemd does not tell how app.service is: the script ended with status 1"
+fails: "cannot read the state of app.service from systemd: the script exited with status 1"

@@ -1,2 +1,2 @@
 args: {name: app, reads: [etc/x]}
-refused: "`reads` names files by absolute paths without `=`: `etc/x`"
+refused: "`reads` must list absolute paths without `=`: `etc/x`"

@@ -2,4 +2,4 @@ args:
   src: app.mustache
   dest: /srv/app.conf
   owner: "root:adm"
-refused: "`owner` is one name or number; `root:adm` is not"
+refused: "`owner` must be a single name or ID, not `root:adm`"

@@ -1,4 +1,4 @@
 args:
   host_src: https://example.org/app.tar.gz
   dest: /opt
-refused: 'an archive behind an address is fetched first, by a task `get_url: {url: …, dest: /opt/app.tar.gz}`; `src` is then that path'
+refused: '`src` cannot be a URL: download the archive first with `get_url: {url: …, dest: /opt/app.tar.gz}` and use that path'

@@ -10,4 +10,4 @@ reply: |
   there 
   links
   0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
-blocked: '/srv/app.tar.gz has an entry that leaves the folder: app/../../link'
+blocked: '/srv/app.tar.gz has an entry outside the destination directory: app/../../link'

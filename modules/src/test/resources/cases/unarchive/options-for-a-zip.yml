@@ -2,4 +2,4 @@ args:
   src: app.zip
   dest: /opt
   extra_opts: [-j]
-refused: '`extra_opts` are for tar, and this is a zip'
+refused: '`extra_opts` is only valid for tar archives, and this is a zip'

@@ -1,2 +1,2 @@
 args: {url: "https://h/", client_key: a.key}
-refused: "`client_key` belongs to a `client_cert`"
+refused: "`client_key` needs `client_cert`"

@@ -1,2 +1,2 @@
 args: {url: "http://h/", status_code: [99]}
-refused: "`status_code` is one or more of 200 to 599"
+refused: "`status_code` must list one or more statuses from 200 to 599"

@@ -1,2 +1,2 @@
 args: {url: "localhost:8080/x"}
-refused: "`url` begins with `http://` or `https://`"
+refused: "`url` must start with `http://` or `https://`"

@@ -1,2 +1,2 @@
 args: {url: "http://h/", headers: {Content-Length: "3"}}
-refused: "the header field `Content-Length` follows from the rest: leave it out"
+refused: "the header `Content-Length` is managed by Rappel: remove it"

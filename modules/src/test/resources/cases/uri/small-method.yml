@@ -1,2 +1,2 @@
 args: {url: "http://h/", method: get}
-refused: "`method` is a word in capitals, such as `GET`: `get`"
+refused: "`method` must be an uppercase HTTP method such as `GET`, not `get`"

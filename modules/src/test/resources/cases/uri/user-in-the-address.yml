@@ -1,2 +1,2 @@
 args: {url: "http://eva:x@h/"}
-refused: "`url` holds a user: say it in `headers`, as `Authorization`"
+refused: "`url` must not contain a user: use an `Authorization` entry in `headers`"

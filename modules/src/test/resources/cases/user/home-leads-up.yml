@@ -1,2 +1,2 @@
 args: {name: app, home: /srv/../etc}
-refused: "`home` is an absolute path without `:`; `/srv/../etc` is not"
+refused: "`home` must be an absolute path without `:`, not `/srv/../etc`"

@@ -7,5 +7,5 @@ undo: steps
 acts:
   - kind: CREATE
     subject: user app
-    description: "new\nnumber 1500\nshell /bin/sh\ngroups adm,docker\npassword"
+    description: "new\nuid 1500\nshell /bin/sh\ngroups adm,docker\npassword"
   - {kind: CREATE, subject: /home/app, description: "new, app:app"}

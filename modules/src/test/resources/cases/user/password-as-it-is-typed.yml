@@ -1,2 +1,2 @@
 args: {name: app, password: hunter2}
-refused: "`password` is a hash, as `openssl passwd -6` prints it, and not the password"
+refused: "`password` must be a hash, as printed by `openssl passwd -6`, not the plaintext password"

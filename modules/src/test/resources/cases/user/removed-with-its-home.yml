@@ -6,4 +6,4 @@ reply: |
   home=there
 undo: impossible
 acts:
-  - {kind: REMOVE, subject: user app, description: "number 1500, with /srv/app"}
+  - {kind: REMOVE, subject: user app, description: "uid 1500, with /srv/app"}

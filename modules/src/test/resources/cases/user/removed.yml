@@ -6,4 +6,4 @@ reply: |
   home=there
 undo: steps
 acts:
-  - {kind: REMOVE, subject: user app, description: number 1500}
+  - {kind: REMOVE, subject: user app, description: uid 1500}

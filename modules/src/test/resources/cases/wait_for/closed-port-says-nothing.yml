@@ -2,4 +2,4 @@ args:
   port: 80
   state: stopped
   search_regex: x
-refused: "a port that is closed says nothing: leave `search_regex` or `state` out"
+refused: "`search_regex` cannot match a closed port: remove it or `state`"

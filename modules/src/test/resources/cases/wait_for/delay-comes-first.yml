@@ -6,5 +6,5 @@ reply: |
 acts:
   - kind: CHECK
     subject: /run/app/ready
-    description: is there
+    description: exists
 undo: nothing

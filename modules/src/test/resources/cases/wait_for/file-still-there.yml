@@ -6,5 +6,5 @@ reply: |
 acts:
   - kind: CHECK
     subject: /run/app/lock
-    description: is not there
+    description: does not exist
 undo: nothing

@@ -1,3 +1,3 @@
 args:
   port: 65536
-refused: "`port` is a number from 1 to 65535"
+refused: "`port` must be a number from 1 to 65535"

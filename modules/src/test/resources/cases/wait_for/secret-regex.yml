@@ -7,5 +7,5 @@ reply: |
 acts:
   - kind: CHECK
     subject: /run/app/version
-    description: matches what is asked
+    description: matches the secret pattern
 undo: nothing

@@ -3,11 +3,11 @@ package dev.rappel.modules;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists that may be one text with commas, as all lists of Ansible's modules may. */
+/** Parses list arguments, which as in Ansible may also be given as one comma-separated string. */
 public final class CommaSeparated {
     private CommaSeparated() {}
 
-    /** The elements, those of {@code a, b} each by itself. */
+    /** Splits each element at commas, trims the parts and drops empty ones. */
     public static List<String> split(List<String> written) {
         return written.stream()
                 .flatMap(some -> Stream.of(some.split(",")))

@@ -5,22 +5,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * Splits a line into words as a shell does, and expands nothing. What a shell and Ansible would
- * replace, {@code $HOME} or {@code ~/}, is refused: a folder of that name is hardly ever meant. So
- * are pipes and the like: {@code dump > FILE} would succeed, and there would be no file.
- */
+/** Splits a command line into arguments as a shell does, but without expansion.
+ * <p>Rejects {@code $HOME} and {@code ~/}, which a shell and Ansible would expand: a directory with that literal name is almost never intended. Also rejects pipes and redirections: {@code dump > FILE} would succeed without creating the file. */
 public final class CommandLineSplitter {
     private static final Set<Character> ESCAPED_IN_QUOTES = Set.of('"', '\\', '$', '`');
 
     private static final Pattern VARIABLE = Pattern.compile("\\{?[A-Za-z_]");
     private static final Pattern HOME = Pattern.compile("/|\\s|$");
 
-    /**
-     * Signs that begin a word of a shell's own; within a word they belong to an address, and {@code
-     * ;} ends a find.
-     */
-    private static final Pattern BETWEEN = Pattern.compile("[|<>&]|[0-9]>");
+    /** Shell operators at the start of an argument. Inside an argument they may be part of a URL, and {@code ;} is allowed because it terminates {@code find -exec}. */
+    private static final Pattern OPERATOR = Pattern.compile("[|<>&]|[0-9]>");
 
     private final String argument;
     private final String line;
@@ -34,14 +28,11 @@ public final class CommandLineSplitter {
         this.line = line;
     }
 
-    /**
-     * The words of a line: blanks part them, {@code '…'} and {@code "…"} hold them together, and a
-     * backslash takes the next character as it is.
-     *
-     * @param argument the argument's name, for messages
-     * @throws IllegalArgumentException when a quote is not closed, there is no word, or something
-     *     stands for a value that only a shell knows
-     */
+    /** Splits at whitespace. Single and double quotes group characters, and a backslash escapes the next character.
+ *
+ * @param argument the argument's name, for messages
+ *
+ * @throws IllegalArgumentException if a quote is unclosed, the line is empty, or it needs a shell */
     public static List<String> split(String argument, String line) {
         CommandLineSplitter words = new CommandLineSplitter(argument, line);
         while (words.at < line.length()) {
@@ -73,10 +64,10 @@ public final class CommandLineSplitter {
             }
             default -> {
                 if (c == '$' || (c == '~' && !inWord)) {
-                    plain(c);
+                    rejectExpansion(c);
                 }
-                if (!inWord && BETWEEN.matcher(line).region(at - 1, line.length()).lookingAt()) {
-                    throw shells("what `|`, `>` or `&&` means");
+                if (!inWord && OPERATOR.matcher(line).region(at - 1, line.length()).lookingAt()) {
+                    throw needsShell("`|`, `>` or `&&`");
                 }
                 inWord = true;
                 word.append(c);
@@ -84,26 +75,22 @@ public final class CommandLineSplitter {
         }
     }
 
-    /**
-     * Refuses what a shell would put something else in place of. It is not shown: it may be secret.
-     */
-    private void plain(char c) {
-        if ((c == '$' ? VARIABLE : HOME).matcher(line).region(at, line.length()).lookingAt()) {
-            throw shells("what `" + (c == '$' ? "$NAME" : "~/") + "` stands for");
+    /** Rejects variable and tilde expansion. The message omits the text, which may be secret. */
+    private void rejectExpansion(char c) { if ((c == '$' ? VARIABLE : HOME).matcher(line).region(at, line.length()).lookingAt()) { throw needsShell(c == '$' ? "`$NAME`" : "`~/`");
         }
     }
 
-    private IllegalArgumentException shells(String knowledge) {
+    private IllegalArgumentException needsShell(String syntax) {
         return new IllegalArgumentException(
-                "only a shell knows "
-                        + knowledge
-                        + ", and none reads `"
+                "only a shell can interpret "
+                        + syntax
+                        + ", and no shell runs `"
                         + argument
-                        + "`: write "
+                        + "`: use "
                         + (argument.equals("cmd")
                                 ? "`shell:` instead of `command:`"
                                 : "`sh -c '…'`")
-                        + ", or quote it with `'` if it is meant as it stands");
+                        + ", or put it in single quotes to pass it literally");
     }
 
     private void doubleQuoted() {
@@ -125,17 +112,17 @@ public final class CommandLineSplitter {
                 }
             }
             if (c == '$') {
-                plain(c);
+                rejectExpansion(c);
             }
             word.append(c);
         }
-        throw open('"');
+        throw unclosedQuote('"');
     }
 
     private void escaped() {
         if (at == line.length()) {
             throw new IllegalArgumentException(
-                    "`" + argument + "` ends with a backslash; write `\\\\` for one");
+                    "`" + argument + "` ends with a backslash; write `\\\\` for a literal one");
         }
         char next = line.charAt(at++);
         if (next != '\n') {
@@ -146,14 +133,14 @@ public final class CommandLineSplitter {
     private int closing(char quote) {
         int end = line.indexOf(quote, at);
         if (end < 0) {
-            throw open(quote);
+            throw unclosedQuote(quote);
         }
         return end;
     }
 
-    private IllegalArgumentException open(char quote) {
+    private IllegalArgumentException unclosedQuote(char quote) {
         return new IllegalArgumentException(
-                "`" + argument + "` has a quote " + quote + " that is not closed");
+                "`" + argument + "` has an unclosed " + quote + " quote");
     }
 
     private void end() {

@@ -14,7 +14,7 @@ public final class EnvironmentNames {
         for (String name : names) {
             if (!VALID.matcher(name).matches()) {
                 throw new IllegalArgumentException(
-                        "`" + name + "` cannot be the name of an environment variable");
+                        "`" + name + "` is not a valid environment variable name");
             }
         }
     }

@@ -34,7 +34,7 @@ import dev.rappel.modules.systemd.SystemdModule;
 import dev.rappel.modules.systemd.SystemdSpec;
 import java.util.List;
 
-/** The modules that know nothing of any one service. */
+/** Registers the modules that are not specific to a service. */
 public final class GenericModules implements ModuleSource {
     @Override
     public String name() {

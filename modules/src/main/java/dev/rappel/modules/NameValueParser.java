@@ -5,16 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Reads what scripts print. */
+/** Parses the {@code name=value} output of scripts. */
 public final class NameValueParser {
     private NameValueParser() {}
 
-    /** Lines of the form {@code name=value}; other lines are left out, a later name wins. */
+    /** Parses {@code name=value} lines and ignores all others. For a repeated name, the last value wins. */
     public static SequencedMap<String, String> pairs(ScriptResult reply) {
         return pairs(reply.out().lines().toList());
     }
 
-    /** The same of lines that were read before. */
+    /** Like {@link #pairs(ScriptResult)}, for output that is already split into lines. */
     public static SequencedMap<String, String> pairs(List<String> lines) {
         SequencedMap<String, String> pairs = new LinkedHashMap<>();
         for (String line : lines) {

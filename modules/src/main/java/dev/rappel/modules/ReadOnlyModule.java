@@ -9,9 +9,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 
-/**
- * A module that changes nothing on a host: it interrupts nobody and leaves nothing to roll back.
- */
+/** A module that never modifies the host, so it disrupts nothing and needs no rollback. */
 public interface ReadOnlyModule<A extends Record, S> extends Module<A, S> {
     @Override
     default Value.Fields act(HostAccess host, ModuleCall<A> call, Act act)

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Gathers the fields of what a task gives. */
+/** Builds the fields of a task's result. */
 public final class ResultBuilder {
     private final SequencedMap<String, Value> fields = new LinkedHashMap<>();
 
@@ -31,7 +31,7 @@ public final class ResultBuilder {
         return put(name, new Value.Items(texts.stream().<Value>map(Value.Text::new).toList()));
     }
 
-    /** A time as a number of seconds, to the millisecond. */
+    /** Adds a duration in seconds, with millisecond precision. */
     public ResultBuilder seconds(String name, Duration time) {
         return put(name, new Value.Decimal(time.toMillis() / 1000.0));
     }
@@ -40,7 +40,7 @@ public final class ResultBuilder {
         return new Value.Fields(fields);
     }
 
-    /** A field of what was given earlier, or {@code other} where it is not there. */
+    /** Returns a field of an earlier result, or {@code other} if it is missing. */
     public static Value field(Value.Fields given, String name, Value other) {
         return given.fields().getOrDefault(name, other);
     }

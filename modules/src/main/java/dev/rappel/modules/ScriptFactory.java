@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Scripts that take texts and end within a minute, as most modules need them. */
+/** Creates scripts with string parameters and a one-minute timeout, which suits most modules. */
 public final class ScriptFactory {
     private static final Duration SHORT = Duration.ofMinutes(1);
 
     private ScriptFactory() {}
 
-    /** A script that only reads. */
+    /** Creates a read-only script. */
     public static Script reading(String text, String... parameters) {
         return script(text, parameters).having(Script.Impact.NONE);
     }
 
-    /** A step that changes the host. */
+    /** Creates a step that modifies the host. */
     public static Step step(String text, String... parameters) {
         return new Step.Run(script(text, parameters));
     }
@@ -35,12 +35,12 @@ public final class ScriptFactory {
         return Script.of(text, SHORT, values(Stream.of(parameters)));
     }
 
-    /** Texts as the parameters of a script. */
+    /** Converts strings to script parameters. */
     public static Value[] values(Stream<String> texts) {
         return texts.map(Value.Text::new).toArray(Value[]::new);
     }
 
-    /** The script in a file beside a class. */
+    /** Loads a script from a resource in the package of the given class. */
     public static String text(Class<?> beside, String file) {
         try (InputStream in = beside.getResourceAsStream(file)) {
             return new String(
@@ -50,11 +50,9 @@ public final class ScriptFactory {
         }
     }
 
-    /**
-     * The lines {@code name=value} of a script's answer.
-     *
-     * @param what what did not happen where the script failed
-     */
+    /** Parses the {@code name=value} lines of a script's output.
+ *
+ * @param what the error message if the script failed */
     public static Map<String, String> answer(ScriptResult reply, String what) throws Failure {
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, what)
@@ -63,7 +61,7 @@ public final class ScriptFactory {
         return NameValueParser.pairs(reply);
     }
 
-    /** Blocks a change that only root can make; {@code what} as in "only root may …". */
+    /** Blocks a change that requires root; {@code what} completes the message "only root may …". */
     public static <S> Change<S> onlyRoot(String what) {
         return new Change.Blocked<>("only root may " + what, "add `become: true` to the task");
     }

@@ -1,10 +1,5 @@
-/**
- * The task modules: generic ones and etcd's. Each is found by the engine through {@link
- * java.util.ServiceLoader}.
- *
- * <p>Must not know how the engine plans, rolls or speaks SSH: only the engine's {@code module} room
- * and what that uses.
- */
+/** The task modules, both generic and etcd-specific. The engine finds them through {@link java.util.ServiceLoader}.
+ * <p>Modules must not depend on the engine's planning, rollout or SSH code, only on its {@code module} package and that package's dependencies. */
 @NullMarked
 package dev.rappel.modules;
 

@@ -26,14 +26,16 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     /** The end of the message "only root may …". */
     static final String ROOT = "change users and groups";
 
-    /**
-     * @param gid empty where there is no such group
-     * @param members those for whom it is not the first group
-     * @param first a user whose first group it is; such a group cannot be removed
-     */
+    /** The observed state of a group.
+ *
+ * @param gid empty if the group does not exist
+ *
+ * @param members the users who have it as a supplementary group
+ *
+ * @param first a user whose primary group it is; such a group cannot be removed */
     public record Group(boolean root, Optional<Long> gid, String members, Optional<String> first) {}
 
-    /** A group that there will be. */
+    /** The effect of an act that leaves the group in existence. */
     record GroupMade(String name) implements Effect {}
 
     public static final ModuleSpec<GroupArguments> SPEC =
@@ -41,11 +43,11 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
                             "group",
                             GroupArguments.class,
                             """
-                            A group of the host's own is there, or is not. Files keep the number that they have \
-                            when a group gets another one.\
+                            Creates, changes or removes a local group. Changing the GID does not update \
+                            existing files.\
                             """,
                             """
-                            - name: The group of the application
+                            - name: Create the application group
                               group:
                                 name: app
                                 system: true
@@ -56,14 +58,14 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
                             new DeclaredOutput(
                                     "gid",
                                     ValueType.Simple.WHOLE,
-                                    "Its number; -1 where there is no such group."));
+                                    "The GID; -1 if the group does not exist."));
 
     @Override
     public ModuleSpec<GroupArguments> spec() {
         return SPEC;
     }
 
-    /** {@code getent} ends with 2 where there is no such entry (getent(1)). */
+    /** {@code getent} exits with status 2 if there is no such entry (getent(1)). */
     @Override
     public ObservationMethod<Group> observe(ModuleCall<GroupArguments> call) {
         return new ObservationMethod.Scripted<>(
@@ -85,16 +87,16 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     }
 
     private static Group read(ScriptResult reply) throws Failure {
-        Map<String, String> said = ScriptFactory.answer(reply, "cannot list the host's groups");
-        String[] fields = said.getOrDefault("group", ":::").split(":", 4);
+        Map<String, String> output = ScriptFactory.answer(reply, "cannot list the host's groups");
+        String[] fields = output.getOrDefault("group", ":::").split(":", 4);
         return new Group(
-                said.getOrDefault("me", "").equals("0"),
+                output.getOrDefault("me", "").equals("0"),
                 Optional.of(fields[2]).filter(gid -> !gid.isEmpty()).map(Long::parseLong),
                 fields[3],
-                Optional.ofNullable(said.get("first")));
+                Optional.ofNullable(output.get("first")));
     }
 
-    /** Tasks that give files to a new group cannot be planned before it is there. */
+    /** Tasks that assign files to a new group cannot be planned until it exists. */
     @Override
     public boolean changesAnything(ModuleCall<GroupArguments> call, List<Act> acts) {
         return acts.getFirst().kind() == Act.Kind.CREATE;
@@ -116,13 +118,13 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
         if (!wanted) {
             return state.first().isPresent()
                     ? new Change.Blocked<>(
-                            name + " is the first group of the user " + state.first().get(),
-                            "give the user another `group`, or remove it, in an earlier task",
+                            name + " is the primary group of user " + state.first().get(),
+                            "change that user's `group`, or remove the user, in an earlier task",
                             Change.Lifted.BY_ACTS)
                     : change(
                             Act.Kind.REMOVE,
                             call,
-                            "number " + state.gid().orElseThrow(),
+                            "gid " + state.gid().orElseThrow(),
                             new Group(true, Optional.empty(), "", Optional.empty()),
                             ScriptFactory.step("exec groupdel \"$1\"", name));
         }
@@ -131,7 +133,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
             return change(
                     Act.Kind.CHANGE,
                     call,
-                    "number " + state.gid().get() + " → " + args.gid().orElseThrow(),
+                    "gid " + state.gid().get() + " → " + args.gid().orElseThrow(),
                     promised,
                     ScriptFactory.step(
                             "exec groupmod -g \"$2\" \"$1\"",
@@ -141,7 +143,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
         return change(
                 Act.Kind.CREATE,
                 call,
-                args.gid().map(g -> "new, number " + g).orElse("new"),
+                args.gid().map(g -> "new, gid " + g).orElse("new"),
                 promised,
                 ScriptFactory.step(
                         "exec groupadd ${2:+-g \"$2\"} $3 \"$1\"",
@@ -162,7 +164,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
                 then.gid().isEmpty() && kind == Act.Kind.CREATE ? Set.of("gid") : Set.of());
     }
 
-    /** Rolls back after the services: what a later task has started may run with the group. */
+    /** Deletes a new group only after services are rolled back, because a process started by a later task may still use it. */
     @Override
     public Undo undo(Group before, ModuleCall<GroupArguments> call, Change.Some<Group> change) {
         String name = call.args().name();

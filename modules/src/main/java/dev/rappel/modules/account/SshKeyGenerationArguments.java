@@ -9,22 +9,20 @@ import java.util.Optional;
 /** Arguments of {@code user} for the user's own SSH key. */
 record SshKeyGenerationArguments(
         @Doc(
-                        "Whether the user has an SSH key, without a passphrase. One that is there stays as"
-                                + " it is.")
+                        "Whether to generate an SSH key without a passphrase for the user. An existing key is kept.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean generateSshKey,
-        @Doc("The kind of a new key.") @DefaultValue("rsa") @ExampleValue("ed25519")
+        @Doc("The type of a new key.") @DefaultValue("rsa") @ExampleValue("ed25519")
                 Type sshKeyType,
-        @Doc("The length of a new key. Left out: what `ssh-keygen` makes of this kind.")
+        @Doc("The size of a new key in bits. Default: that of `ssh-keygen` for the type.")
                 @ExampleValue("4096")
                 Optional<Integer> sshKeyBits,
         @Doc(
-                        "The key's file, in the home folder unless the path is absolute. Left out:"
-                                + " `.ssh/id_` and the kind.")
+                        "The key file, relative to the home directory unless absolute. Default: `.ssh/id_TYPE`.")
                 @ExampleValue(".ssh/id_deploy")
                 Optional<String> sshKeyFile,
-        @Doc("The comment of a new key. Left out: the user's name and the host's.")
+        @Doc("The comment of a new key. Default: the user name and host name.")
                 @ExampleValue("deploy@example.com")
                 Optional<String> sshKeyComment) {
 
@@ -32,11 +30,11 @@ record SshKeyGenerationArguments(
         sshKeyFile.ifPresent(file ->
                 UserArguments.checkPath("ssh_key_file", file.startsWith("/") ? file : "/" + file));
         if (sshKeyBits.filter(bits -> bits < 1).isPresent()) {
-            throw new IllegalArgumentException("`ssh_key_bits` is a number of bits");
+            throw new IllegalArgumentException("`ssh_key_bits` must be positive");
         }
     }
 
-    /** The key's file as it is written: in the home folder, or absolute. */
+    /** The key file as configured: absolute, or relative to the home directory. */
     String file() {
         return sshKeyFile.orElse(".ssh/id_" + sshKeyType.word());
     }
@@ -45,7 +43,7 @@ record SshKeyGenerationArguments(
         return file().startsWith("/") ? file() : home + "/" + file();
     }
 
-    /** The kinds that every ssh-keygen makes. */
+    /** The key types that every version of ssh-keygen supports. */
     enum Type {
         RSA,
         ECDSA,

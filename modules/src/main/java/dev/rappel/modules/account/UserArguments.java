@@ -10,50 +10,47 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Arguments of {@code user}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code user}. Names follow Ansible where the meaning is the same. */
 public record UserArguments(
-        @Doc("The user.") @ExampleValue("app") String name,
-        @Doc("The user's number. Left out: any free one.") @ExampleValue("1500") Optional<Long> uid,
-        @Doc("The user's first group. Left out: for a new user one with the user's name.")
+        @Doc("The name of the user.") @ExampleValue("app") String name,
+        @Doc("The UID. Default: any unused one.") @ExampleValue("1500") Optional<Long> uid,
+        @Doc("The primary group. Default for a new user: a group named after the user.")
                 @ExampleValue("app")
                 Optional<String> group,
-        @Doc("Further groups; `[]` for none. Left out: they are not looked at.")
+        @Doc("The supplementary groups; `[]` for none. If omitted, they are left unchanged.")
                 @ExampleValue("[docker, adm]")
                 Optional<List<String>> groups,
-        @Doc("`true`: the user stays in groups that `groups` does not name.")
+        @Doc("Whether the user stays in groups that `groups` does not list.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean append,
         @Doc("The login shell.") @ExampleValue("/bin/bash") Optional<String> shell,
         @Doc(
-                        "The home folder; what is in the old one is not moved. Left out: for a new user"
-                                + " `/home/NAME`.")
+                        "The home directory. Files in the old one are not moved. Default for a new user: `/home/NAME`.")
                 @ExampleValue("/srv/app")
                 Optional<String> home,
-        @Doc("Whether the home folder is made where it is missing, with what is in `/etc/skel`.")
+        @Doc("Whether to create a missing home directory from `/etc/skel`.")
                 @DefaultValue("true")
                 @ExampleValue("false")
                 boolean createHome,
-        @Doc("Whether a new user gets a number of those for the system.")
+        @Doc("Whether a new user is created as a system user.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean system,
         @Doc(
-                        "The password's hash, as `openssl passwd -6` prints it; `!` for a user who"
-                                + " cannot log in with one. Left out: it is not looked at.")
+                        "The password hash, as printed by `openssl passwd -6`; `!` disables password login. If omitted, the password is left unchanged.")
                 @ExampleValue("\"$6$salt$hash\"")
                 Optional<Value.Secret> password,
         @Doc(
-                        "`always`: an old user gets this `password` too. `on_create`: only a new user"
-                                + " does.")
+                        "`always` also sets `password` for an existing user; `on_create` sets it only for a new user.")
                 @DefaultValue("always")
                 @ExampleValue("on_create")
                 String updatePassword,
-        @Doc("The user's full name, or what the account is for.") @ExampleValue("The application")
+        @Doc("The user's full name, or a description of the account.") @ExampleValue("The application")
                 Optional<String> comment,
-        @Doc("`present`: the user is there. `absent`: it is not.") @DefaultValue("present")
+        @Doc("Whether the user should exist (`present`) or not (`absent`).") @DefaultValue("present")
                 GroupArguments.State state,
-        @Doc("With `absent`: whether the home folder and the mail go too.")
+        @Doc("With `state: absent`, whether to also remove the home directory and mail spool.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean remove,
@@ -61,9 +58,7 @@ public record UserArguments(
 
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[^/:\\p{Cntrl}]+)+");
 
-    /**
-     * A hash of crypt(5), or a sign that locks the account; a password as it is typed is neither.
-     */
+    /** A crypt(5) hash or a marker that locks the account. Does not match a plaintext password. */
     private static final Pattern HASH =
             Pattern.compile("[!*]{0,2}(\\$[^$:\\s]+\\$[^:\\s]+)?|[!*]{1,2}[^:\\s]*");
 
@@ -78,18 +73,18 @@ public record UserArguments(
                 .ifPresent(path -> checkPath("home", path));
         shell.ifPresent(path -> checkPath("shell", path));
         if (comment.filter(text -> !text.matches("[^:\\p{Cntrl}]*")).isPresent()) {
-            throw new IllegalArgumentException("`comment` is one line without `:`");
+            throw new IllegalArgumentException("`comment` must be a single line without `:`");
         }
         if (!updatePassword.matches("always|on_create")) {
-            throw new IllegalArgumentException("`update_password` is `always` or `on_create`");
+            throw new IllegalArgumentException("`update_password` must be `always` or `on_create`");
         }
         if (password.isPresent() && !HASH.matcher(hash(password)).matches()) {
             throw new IllegalArgumentException(
-                    "`password` is a hash, as `openssl passwd -6` prints it, and not the password");
+                    "`password` must be a hash, as printed by `openssl passwd -6`, not the plaintext password");
         }
     }
 
-    /** A path without the slashes at its end. */
+    /** Strips trailing slashes from a path. */
     static String folder(String path) {
         return path.replaceFirst("(?<=.)/+$", "");
     }
@@ -97,11 +92,11 @@ public record UserArguments(
     static void checkPath(String argument, String path) {
         if (!PATH.matcher(path).matches()) {
             throw new IllegalArgumentException(
-                    "`" + argument + "` is an absolute path without `:`; `" + path + "` is not");
+                    "`" + argument + "` must be an absolute path without `:`, not `" + path + "`");
         }
     }
 
-    /** Whether a user who is there already gets the password too. */
+    /** Whether the password is also set for an existing user. */
     boolean updatesPassword() {
         return updatePassword.equals("always");
     }

@@ -28,24 +28,30 @@ import java.util.stream.Stream;
 
 /** Creates, changes or removes a user. */
 public final class UserModule implements Module<UserArguments, UserModule.User> {
-    private static final Duration SHORT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SSH_PUBLIC_KEY = "ssh_public_key";
 
-    /** The fields of the result that only the host can tell, once the user is there. */
-    private static final Set<String> LATER =
+    /** The result fields that are unknown until the user exists on the host. */
+    private static final Set<String> UNKNOWN_UNTIL_APPLIED =
             Set.of("uid", "group", "home", "shell", "ssh_key_file", SSH_PUBLIC_KEY);
 
-    /**
-     * @param entry empty where there is no such user
-     * @param groups those that have the user among their members
-     * @param missing wanted groups that are not there
-     * @param home whether the home folder is there
-     * @param password whether the wanted password is the present one
-     * @param sshKey the public key where the wanted file is there
-     * @param sshFolder whether that file's folder is there
-     * @param sharedGroup the default primary group of a new user; empty if it is named after the
-     *     user
-     */
+    /** The observed state of a user.
+ *
+ * @param entry empty if the user does not exist
+ *
+ * @param groups the user's supplementary groups
+ *
+ * @param missing requested groups that do not exist
+ *
+ * @param home whether the home directory exists
+ *
+ * @param password whether the current password hash is the requested one
+ *
+ * @param sshKey the public key, if the requested key file exists
+ *
+ * @param sshFolder whether the key file's directory exists
+ *
+ * @param sharedGroup the default primary group of a new user; empty if it is named after the user */
     public record User(
             boolean root,
             Optional<Entry> entry,
@@ -57,7 +63,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
             boolean sshFolder,
             Optional<String> sharedGroup) {}
 
-    /** The user as {@code /etc/passwd} has it, its first group by name. */
+    /** The user's {@code /etc/passwd} entry, plus the name of the primary group. */
     public record Entry(
             long uid, String gid, String group, String comment, String home, String shell) {}
 
@@ -66,11 +72,11 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                             "user",
                             UserArguments.class,
                             """
-                            A user of the host's own is there, or is not. Only what the task names is changed on a \
-                            user who is there already.\
+                            Creates, changes or removes a local user. For an existing user, only the \
+                            attributes that the task specifies are changed.\
                             """,
                             """
-                            - name: The user of the application
+                            - name: Create the application user
                               user:
                                 name: app
                                 groups: [adm]
@@ -84,13 +90,13 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                             new DeclaredOutput(
                                     "uid",
                                     ValueType.Simple.WHOLE,
-                                    "The user's number; -1 where there is no such user."),
+                                    "The UID; -1 if the user does not exist."),
                             new DeclaredOutput(
                                     "group",
                                     ValueType.Simple.WHOLE,
-                                    "The number of the user's first group; -1 for no such user."),
+                                    "The GID of the primary group; -1 if the user does not exist."),
                             new DeclaredOutput(
-                                    "home", ValueType.Simple.TEXT, "The user's home folder."),
+                                    "home", ValueType.Simple.TEXT, "The user's home directory."),
                             new DeclaredOutput(
                                     "shell", ValueType.Simple.TEXT, "The user's login shell."),
                             new DeclaredOutput(
@@ -123,7 +129,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 Stream.concat(args.group().stream(), args.groups().stream().flatMap(List::stream))
                         .map(Value.Text::new);
         Script script =
-                Script.of(SCRIPT, SHORT, Stream.concat(words, groups).toArray(Value[]::new));
+                Script.of(SCRIPT, TIMEOUT, Stream.concat(words, groups).toArray(Value[]::new));
         return new ObservationMethod.Scripted<>(
                 script.having(Script.Impact.NONE), UserModule::read);
     }
@@ -133,37 +139,37 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     }
 
     private static User read(ScriptResult reply) throws Failure {
-        Map<String, String> said = ScriptFactory.answer(reply, "cannot list the host's users");
-        String[] entry = said.getOrDefault("passwd", "").split(":", 7);
+        Map<String, String> output = ScriptFactory.answer(reply, "cannot list the host's users");
+        String[] entry = output.getOrDefault("passwd", "").split(":", 7);
         return new User(
-                said.getOrDefault("me", "").equals("0"),
+                output.getOrDefault("me", "").equals("0"),
                 entry.length < 7
                         ? Optional.empty()
                         : Optional.of(
                                 new Entry(
                                         Long.parseLong(entry[2]),
                                         entry[3],
-                                        said.getOrDefault("group", ""),
+                                        output.getOrDefault("group", ""),
                                         entry[4],
                                         entry[5],
                                         entry[6])),
-                names(said, "in:"),
-                names(said, "missing:"),
-                said.containsKey("home"),
-                said.containsKey("password"),
-                Optional.ofNullable(said.get("key")),
-                said.containsKey("ssh"),
-                Optional.ofNullable(said.get("shared_group")));
+                names(output, "in:"),
+                names(output, "missing:"),
+                output.containsKey("home"),
+                output.containsKey("password"),
+                Optional.ofNullable(output.get("key")),
+                output.containsKey("ssh"),
+                Optional.ofNullable(output.get("shared_group")));
     }
 
-    private static Set<String> names(Map<String, String> said, String kind) {
-        return said.keySet().stream()
+    private static Set<String> names(Map<String, String> output, String kind) {
+        return output.keySet().stream()
                 .filter(name -> name.startsWith(kind))
                 .map(name -> name.substring(kind.length()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Groups of earlier tasks will be there. */
+    /** Accounts for groups that earlier tasks will create. */
     @Override
     public User predict(User observed, ModuleCall<UserArguments> call, List<Act> earlier) {
         Set<String> created =
@@ -185,7 +191,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 observed.sharedGroup().filter(_ -> !created.contains(call.args().name())));
     }
 
-    /** Tasks that give files to a new user cannot be planned before it is there. */
+    /** Tasks that assign files to a new user cannot be planned until it exists. */
     @Override
     public boolean changesAnything(ModuleCall<UserArguments> call, List<Act> acts) {
         return acts.getFirst().kind() == Act.Kind.CREATE;
@@ -208,17 +214,17 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         if (wanted && !state.missing().isEmpty()) {
             return new Change.Blocked<>(
                     "there is no group " + String.join(", ", state.missing()) + " on the host",
-                    "make it in an earlier task: `group: {name: …}`",
+                    "create it in an earlier task: `group: {name: …}`",
                     Change.Lifted.BY_ACTS);
         }
-        return new Change.Some<>(acts, state, LATER);
+        return new Change.Some<>(acts, state, UNKNOWN_UNTIL_APPLIED);
     }
 
     private static Act removal(Entry entry, UserArguments args) {
         return act(
                 Act.Kind.REMOVE,
                 args,
-                "number " + entry.uid() + (args.remove() ? ", with " + entry.home() : ""),
+                "uid " + entry.uid() + (args.remove() ? ", with " + entry.home() : ""),
                 List.of(step(args, args.remove() ? "remove-all" : "remove")));
     }
 
@@ -236,7 +242,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     private static List<Act> present(User state, UserArguments args) {
         Optional<Entry> now = state.entry();
         Options options = new Options();
-        options.add("-u", "number", now.map(e -> "" + e.uid()), args.uid().map(n -> "" + n));
+        options.add("-u", "uid", now.map(e -> "" + e.uid()), args.uid().map(n -> "" + n));
         options.add("-c", "comment", now.map(Entry::comment), args.comment());
         options.add("-d", "home", now.map(Entry::home), args.home());
         options.add("-s", "shell", now.map(Entry::shell), args.shell());
@@ -273,7 +279,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                     new Step.Run(
                             Script.of(
                                     SCRIPT,
-                                    SHORT,
+                                    TIMEOUT,
                                     new Value.Text("password"),
                                     new Value.Text(args.name()),
                                     hash(args))));
@@ -326,7 +332,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                 .orElse("/home/" + args.name());
     }
 
-    /** The options for {@code useradd} or {@code usermod}, and what they say to people. */
+    /** The options for {@code useradd} or {@code usermod}, with their descriptions for the plan. */
     private static final class Options {
         private final List<String> words = new ArrayList<>();
         private final List<String> texts = new ArrayList<>();
@@ -342,10 +348,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         }
     }
 
-    /**
-     * A new user goes once what later tasks have started as this user is stopped. A removed one
-     * comes back as it was.
-     */
+    /** Deletes a new user after the processes that later tasks started as that user have stopped. Restores a removed user as it was. */
     @Override
     public Undo undo(User before, ModuleCall<UserArguments> call, Change.Some<User> change) {
         UserArguments args = call.args();
@@ -368,12 +371,12 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                             before.entry().isEmpty() ? "" : "stays"));
         }
         return new Undo.Steps(
-                before.entry().stream().map(entry -> back(entry, before, args)).toList(),
+                before.entry().stream().map(entry -> restoreStep(entry, before, args)).toList(),
                 then,
                 List.of(step(args, "forget")));
     }
 
-    private static Step back(Entry entry, User before, UserArguments args) {
+    private static Step restoreStep(Entry entry, User before, UserArguments args) {
         return step(
                 args,
                 "back",

@@ -1,4 +1,4 @@
-/** Users and groups of a host, as shadow-utils keep them. */
+/** Modules that manage a host's users and groups through shadow-utils. */
 @NullMarked
 package dev.rappel.modules.account;
 

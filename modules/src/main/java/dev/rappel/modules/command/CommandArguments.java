@@ -10,20 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Arguments of {@code command}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code command}. Names follow Ansible where the meaning is the same. */
 @MutuallyExclusive(
         value = {"cmd", "argv"},
         required = true)
 public record CommandArguments(
         @FreeForm
                 @Doc(
-                        "The program and its arguments, split at blanks as a shell would, quotes"
-                                + " heeded. No shell runs it: `|`, `>` and `*` are plain characters, and"
-                                + " `$NAME` and `~/` are refused outside of single quotes.")
+                        "The command and its arguments, split at whitespace with shell quoting rules. It is not run through a shell: `|`, `>` and `*` have no special meaning, and `$NAME` and `~/` are rejected outside single quotes.")
                 @ExampleValue("/usr/bin/appctl reload --all")
                 Optional<String> cmd,
-        @Doc("The program and its arguments as a list, each passed on as it is.")
-                @ExampleValue("[/usr/bin/appctl, note, 'a text | as it is']")
+        @Doc("The command and its arguments as a list; each element is passed unchanged.")
+                @ExampleValue("[/usr/bin/appctl, note, 'a literal | sign']")
                 Optional<List<String>> argv,
         @FlattenedRecord CommandOptions options)
         implements CommandOrShellArguments {
@@ -31,7 +29,7 @@ public record CommandArguments(
     public CommandArguments {
         cmd.ifPresent(c -> CommandLineSplitter.split("cmd", c));
         if (argv.filter(words -> words.isEmpty() || words.getFirst().isEmpty()).isPresent()) {
-            throw new IllegalArgumentException("`argv` names no program");
+            throw new IllegalArgumentException("`argv` must start with a command");
         }
     }
 

@@ -12,32 +12,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Arguments on when and how something is run, shared by {@code command} and {@code shell};
- * Ansible's names where the meaning is Ansible's.
- */
+/** Arguments shared by {@code command} and {@code shell} that control when and how the command runs. Names follow Ansible where the meaning is the same. */
 public record CommandOptions(
         @Doc(
-                        "The folder to run it in; `~/` is the user's home, here and in `creates` and `removes`.")
+                        "The working directory. `~/` is the user's home directory, here and in `creates` and `removes`.")
                 @ExampleValue("/srv/app")
                 Optional<String> chdir,
         @Doc(
-                        "A path or shell pattern; when something by that name exists, there is nothing to do."
-                                + " The command must make it, or the task fails.")
+                        "A path or glob; if it exists, the command is skipped. The task fails if the command does not create it.")
                 @ExampleValue("/srv/app/.initialised")
                 Optional<String> creates,
-        @Doc("A path or shell pattern; when nothing by that name exists, there is nothing to do.")
+        @Doc("A path or glob; if it does not exist, the command is skipped.")
                 @ExampleValue("/srv/app/old.lock")
                 Optional<String> removes,
         @Doc(
-                        "An sh command that only reads; when it ends with status 0, there is nothing to do."
-                                + " It must do so after the command, or the task fails.")
+                        "A read-only sh command; if it exits with status 0, the command is skipped. The task fails unless it exits with 0 after the command has run.")
                 @ExampleValue("grep -q '^ready$' /run/app/state")
                 Optional<String> unless,
-        @Doc("Text for its standard input; its last line gets an end where it has none.")
+        @Doc("The standard input of the command. A missing final newline is added.")
                 @ExampleValue("yes")
                 Optional<String> stdin,
-        @Doc("Variables for its environment. Secrets stay out of process lists.")
+        @Doc("Environment variables for the command. Secrets do not appear in the process list.")
                 @DefaultValue("{}")
                 @ExampleValue("{APP_HOME: /srv/app}")
                 Map<String, String> environment,
@@ -45,29 +40,27 @@ public record CommandOptions(
                 @DefaultValue("[0]")
                 @ExampleValue("[0, 3]")
                 List<Integer> ok,
-        @Doc("How long it may run before it is ended and the task fails.")
+        @Doc("How long the command may run before it is killed and the task fails.")
                 @DefaultValue("10m")
                 @ExampleValue("90s")
                 Duration deadline,
         @Doc(
-                        "Whether it only reads. It is then run to look, in plans too, changes nothing,"
-                                + " and a status that is not in `ok` fails the task.")
+                        "Whether the command is read-only. It then also runs during planning and never reports a change. A status that is not in `ok` fails the task.")
                 @DefaultValue("false")
                 boolean readOnly,
         @Doc(
-                        "The unit that it may stop or restart, or `host`. The command is then guarded like a restart. If a command with `host`"
-                                + " reboots the host, the task waits up to `deadline` until the host is back.")
+                        "The unit that the command may stop or restart, or `host`. The command is then guarded like a restart. If a command with `host` reboots the host, the task waits up to `deadline` for the host to come back.")
                 @ExampleValue("etcd")
                 Optional<String> disrupts) {
     private static final String WHOLE_HOST = "host";
 
-    private static final Pattern REPLACED = Pattern.compile("^~(?!/)|\\$\\{?[A-Za-z_]");
-    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final Pattern EXPANSION = Pattern.compile("^~(?!/)|\\$\\{?[A-Za-z_]");
+    private static final Duration MAX_DEADLINE = Duration.ofHours(24);
 
     public CommandOptions {
         if (chdir.filter(c -> !c.startsWith("/") && !c.startsWith("~/")).isPresent()) {
             throw new IllegalArgumentException(
-                    "`chdir` must be an absolute path, one that begins with `/` or `~/`");
+                    "`chdir` must be an absolute path, starting with `/` or `~/`");
         }
         for (Optional<String> text : List.of(creates, removes, unless)) {
             if (text.filter(String::isBlank).isPresent()) {
@@ -76,33 +69,31 @@ public record CommandOptions(
             }
         }
         for (Optional<String> path : List.of(creates, removes)) {
-            if (path.filter(p -> REPLACED.matcher(p).find()).isPresent()) {
+            if (path.filter(p -> EXPANSION.matcher(p).find()).isPresent()) {
                 throw new IllegalArgumentException(
-                        "`creates` and `removes` are paths, with `~/` for the user's home: write out"
-                                + " what `~NAME` or `$NAME` stands for");
+                        "`creates` and `removes` expand only `~/`: replace `~NAME` or `$NAME` with the actual path");
             }
         }
         if (readOnly && (creates.isPresent() || removes.isPresent() || unless.isPresent())) {
             throw new IllegalArgumentException(
-                    "`read_only` does not go with `creates`, `removes` or `unless`: such a"
-                            + " command is always run");
+                    "`read_only` cannot be combined with `creates`, `removes` or `unless`: a read-only command always runs");
         }
         if (readOnly && disrupts.isPresent()) {
-            throw new IllegalArgumentException("`read_only` and `disrupts` exclude each other");
+            throw new IllegalArgumentException("`read_only` and `disrupts` are mutually exclusive");
         }
         if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
             throw new IllegalArgumentException("`disrupts` takes the name of one unit, or `host`");
         }
         EnvironmentNames.check(environment.keySet());
         if (ok.isEmpty() || ok.stream().anyMatch(s -> s < 0 || s > 255)) {
-            throw new IllegalArgumentException("`ok` lists exit statuses, numbers from 0 to 255");
+            throw new IllegalArgumentException("`ok` must list exit statuses from 0 to 255");
         }
-        if (deadline.isNegative() || deadline.isZero() || deadline.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("`deadline` must be more than 0 and at most 24h");
+        if (deadline.isNegative() || deadline.isZero() || deadline.compareTo(MAX_DEADLINE) > 0) {
+            throw new IllegalArgumentException("`deadline` must be greater than 0 and at most 24h");
         }
     }
 
-    /** Whether a host can tell that it is not needed. */
+    /** Whether a condition on the host can cause the command to be skipped. */
     boolean conditional() {
         return creates.isPresent() || removes.isPresent() || unless.isPresent();
     }
@@ -111,7 +102,7 @@ public record CommandOptions(
         return disrupts.equals(Optional.of(WHOLE_HOST));
     }
 
-    /** What the command interrupts, according to the playbook. */
+    /** The disruption that the playbook declares for the command. */
     Optional<Disruption> disruption() {
         return disrupts.map(name ->
                 new Disruption(

@@ -2,15 +2,15 @@ package dev.rappel.modules.command;
 
 import java.util.List;
 
-/** Arguments of a module that runs something of the user's. */
+/** The arguments of a module that runs a user-supplied command. */
 interface CommandOrShellArguments {
-    /** The program and its arguments. */
+    /** The executable and its arguments. */
     List<String> words();
 
-    /** The name of the argument that the words are made of. */
+    /** The name of the module argument that holds the command. */
     String source();
 
-    /** The command in one line, for people. */
+    /** The command on one line, for display. */
     String text();
 
     CommandOptions options();

@@ -29,12 +29,12 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         implements Module<A, CommandState> {
     private static final Set<String> RESULT =
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
-    private static final int LAST = 20;
+    private static final int MAX_OUTPUT_LINES = 20;
 
-    /** A shell reports a command that a signal killed as this plus the signal's number. */
+    /** A shell reports a command killed by a signal with this status plus the signal number. */
     private static final int SIGNAL_STATUS_BASE = 128;
 
-    /** The effect of a command on what its {@code removes} names, which it may leave in place. */
+    /** Marks an act that may or may not remove the path in {@code removes}. */
     private record PossibleRemoval() implements Effect {}
 
     @Override
@@ -69,24 +69,24 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
             Optional<Boolean> made =
                     PlannedPathCheck.made(path(args, args.creates().get()), earlier);
             if (made.isPresent()) {
-                need = made.get() ? new Need.No("`creates` is there") : new Need.Yes();
+                need = made.get() ? new Need.No("the `creates` path exists") : new Need.Yes();
             }
         }
         if (args.removes().isPresent()) {
-            // Where the file may still be there, the plan shows the command.
-            List<Act> sure =
+            // If the file may still exist, the plan shows the command.
+            List<Act> certain =
                     earlier.stream()
                             .filter(act -> act.effects(PossibleRemoval.class).findAny().isEmpty())
                             .toList();
-            Optional<Boolean> made = PlannedPathCheck.made(path(args, args.removes().get()), sure);
+            Optional<Boolean> made = PlannedPathCheck.made(path(args, args.removes().get()), certain);
             if (made.isPresent()) {
-                need = made.get() ? new Need.Yes() : new Need.No("`removes` is not there");
+                need = made.get() ? new Need.Yes() : new Need.No("the `removes` path does not exist");
             }
         }
         return new CommandState(need, observed.ran());
     }
 
-    /** {@code unless} is a program too, and may look at anything. */
+    /** {@code unless} is an arbitrary command too, so it may depend on any host state. */
     @Override
     public boolean seesAnything(ModuleCall<A> call) {
         return call.args().options().readOnly() || call.args().options().unless().isPresent();
@@ -114,18 +114,18 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
                                     + last(ran.err()).stream()
                                             .map(l -> ": " + l)
                                             .reduce("", (_, l) -> l),
-                            "list the status in `ok` where it is no error",
+                            "if this status is not an error, add it to `ok`",
                             Change.Lifted.BY_ACTS);
         }
         if (state.ran().isPresent()) {
-            return proved(state, args);
+            return verify(state, args);
         }
         return switch (state.need()) {
             case Need.No _ -> new Change.None<>();
             case Need.NoFolder(String folder) ->
                     new Change.Blocked<>(
-                            "there is no folder " + folder + " to run it in",
-                            "make it first, or correct `chdir`",
+                            "the working directory " + folder + " does not exist",
+                            "create it first, or correct `chdir`",
                             Change.Lifted.BY_ACTS);
             case Need.Yes _ -> {
                 Act act =
@@ -153,15 +153,15 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         };
     }
 
-    /** Checks after the command that what it was to bring about is so; it may keep its files. */
-    private static Change<CommandState> proved(CommandState state, CommandOptions args) {
+    /** Verifies {@code creates} or {@code unless} after the command has run. {@code removes} is not verified. */
+    private static Change<CommandState> verify(CommandState state, CommandOptions args) {
         boolean promises = args.creates().isPresent() || args.unless().isPresent();
         return promises && state.need() instanceof Need.Yes
                 ? new Change.Blocked<>(
-                        "it ran, and `"
+                        "the command ran, but `"
                                 + (args.creates().isPresent() ? "creates" : "unless")
-                                + "` still says that it is needed",
-                        "correct the condition: each run of the playbook would do it again")
+                                + "` shows that it is still needed",
+                        "correct the condition, or every run of the playbook will repeat the command")
                 : new Change.None<>();
     }
 
@@ -196,10 +196,10 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         return call.secret().contains(call.args().source());
     }
 
-    /** The command as it may be shown. */
+    /** The command for display, or a placeholder if it contains a secret. */
     private static String shown(ModuleCall<? extends CommandOrShellArguments> call) {
         return isSecret(call)
-                ? "a command with a secret in it, which the host's process list shows while it runs"
+                ? "a command containing a secret, visible in the host's process list while it runs"
                 : call.args().text();
     }
 
@@ -226,8 +226,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
             throws Failure, InterruptedException {
         CommandOptions options = call.args().options();
         PossibleReboot reboot = PossibleReboot.on(host, options.deadline());
-        // The status of a command that the shutdown cuts off is lost; the reboot counts as its
-        // success.
+        // If the shutdown kills the command, its status is lost; the reboot counts as success.
         Ran cutOff =
                 new Ran(
                         options.ok().getFirst(),
@@ -267,7 +266,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
 
     @Override
     public Undo undo(CommandState before, ModuleCall<A> call, Change.Some<CommandState> change) {
-        return new Undo.Impossible("what a command did is not known, so it cannot be rolled back");
+        return new Undo.Impossible("the effects of a command are unknown, so it cannot be rolled back");
     }
 
     @Override
@@ -275,9 +274,9 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         return CommandResultFormat.full(state.ran().orElse(new Ran(0, "", "", "", 0)));
     }
 
-    /** The last lines of a program's output. */
+    /** Returns the last non-blank lines of a command's output. */
     static List<String> last(String output) {
         List<String> lines = output.lines().filter(l -> !l.isBlank()).toList();
-        return lines.subList(Math.max(0, lines.size() - LAST), lines.size());
+        return lines.subList(Math.max(0, lines.size() - MAX_OUTPUT_LINES), lines.size());
     }
 }

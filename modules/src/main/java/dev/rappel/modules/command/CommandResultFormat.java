@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** The result of a command, as values and in words. */
+/** Converts a command's result to result fields and error messages. */
 final class CommandResultFormat {
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
@@ -63,15 +63,15 @@ final class CommandResultFormat {
         return new Value.Items(text.lines().<Value>map(Value.Text::new).toList());
     }
 
-    /** {@code make ended with status 2}. */
+    /** Describes how a command exited, for example {@code make exited with status 2}. */
     static String ended(String command, Ran ran) {
-        return command + " " + how(ran.status());
+        return command + " " + describeStatus(ran.status());
     }
 
-    private static String how(int status) {
+    private static String describeStatus(int status) {
         return status > SIGNAL && status < SIGNAL + 65
-                ? "was ended by signal " + (status - SIGNAL)
-                : "ended with status " + status;
+                ? "was killed by signal " + (status - SIGNAL)
+                : "exited with status " + status;
     }
 
     static Failure failure(String command, Ran ran) {
@@ -85,12 +85,10 @@ final class CommandResultFormat {
         return failure.help(
                 switch (ran.status()) {
                     case NOT_FOUND ->
-                            "there seems to be no such program on the host; name it with its whole"
-                                    + " path";
+                            "the command was probably not found on the host; use its absolute path";
                     case NOT_EXECUTABLE ->
-                            "the program cannot be executed, or the folder not be entered, by this"
-                                    + " user: look at their rights, or add `become: true`";
-                    default -> "list the status in `ok` where it is no error";
+                            "this user cannot execute the command or enter the working directory: check the permissions, or add `become: true`";
+                    default -> "if this status is not an error, add it to `ok`";
                 });
     }
 }

@@ -11,15 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** The two scripts of a command: whether it is needed, and the command itself. */
+/** Builds the two scripts of a command task: one checks whether it is needed, the other runs it. */
 final class CommandScript {
     private CommandScript() {}
 
-    /**
-     * $1 folder, $2 creates, $3 removes, $4 unless. With an empty IFS an unquoted pattern is
-     * expanded but not split. What `unless` says is not put on any command line, as it may hold a
-     * secret.
-     */
+    /** $1 working directory, $2 creates, $3 removes, $4 unless. With an empty IFS an unquoted glob is expanded but not split. {@code unless} never appears on a command line, because it may contain a secret. */
     private static final String NEEDED =
             """
             folder=$1 creates=$2 removes=$3 unless=$4
@@ -49,10 +45,7 @@ final class CommandScript {
             echo needed
             """;
 
-    /**
-     * $1 folder, $2 whether there is input, $3 input, then the words. Programs that read lines need
-     * the end of the last one.
-     */
+    /** $1 working directory, $2 whether there is input, $3 input, then the command. The input gets a final newline, which line-oriented programs need. */
     private static final String RUN =
             """
             case $1 in
@@ -113,21 +106,21 @@ final class CommandScript {
         return switch (word) {
             case "needed" -> new CommandState.Need.Yes();
             case "folder" -> new CommandState.Need.NoFolder(args.chdir().orElse(""));
-            case "creates" -> new CommandState.Need.No("`creates` is there");
-            case "removes" -> new CommandState.Need.No("`removes` is not there");
-            case "unless" -> new CommandState.Need.No("`unless` ends with status 0");
+            case "creates" -> new CommandState.Need.No("the `creates` path exists");
+            case "removes" -> new CommandState.Need.No("the `removes` path does not exist");
+            case "unless" -> new CommandState.Need.No("`unless` exits with status 0");
             case "denied" ->
                     throw Failure.of(
                                     Failure.Kind.REFUSED,
-                                    "cannot tell whether the command is needed")
-                            .why("`creates` or `removes` is where this user may not look")
+                                    "cannot determine whether the command is needed")
+                            .why("permission denied on the path in `creates` or `removes`")
                             .help("add `become: true` to the task");
             default ->
                     throw Failure.of(
                                     Failure.Kind.FAILED,
-                                    "cannot tell whether the command is needed")
+                                    "cannot determine whether the command is needed")
                             .why(
-                                    "the host's answer cannot be understood (status "
+                                    "unexpected output from the host (status "
                                             + reply.status()
                                             + ")")
                             .evidence(CommandOrShellModule.last(reply.err()));

@@ -8,7 +8,7 @@ import dev.rappel.engine.value.ValueType;
 public final class CommandSpec {
     private CommandSpec() {}
 
-    /** The fields of what {@code command} and {@code shell} give. */
+    /** The result fields of {@code command} and {@code shell}. */
     static final DeclaredOutput[] RESULT = {
         new DeclaredOutput("rc", ValueType.Simple.WHOLE, "The exit status."),
         new DeclaredOutput(
@@ -18,13 +18,13 @@ public final class CommandSpec {
         new DeclaredOutput(
                 "stdout_lines",
                 new ValueType.Items(ValueType.Simple.TEXT),
-                "Standard output, line by line."),
+                "Standard output as a list of lines."),
         new DeclaredOutput(
                 "stderr_lines",
                 new ValueType.Items(ValueType.Simple.TEXT),
-                "Standard error, line by line."),
-        new DeclaredOutput("start", ValueType.Simple.TEXT, "When it began, as ISO 8601."),
-        new DeclaredOutput("seconds", ValueType.Simple.DECIMAL, "How long it ran, in seconds.")
+                "Standard error as a list of lines."),
+        new DeclaredOutput("start", ValueType.Simple.TEXT, "The start time, in ISO 8601 format."),
+        new DeclaredOutput("seconds", ValueType.Simple.DECIMAL, "The run time in seconds.")
     };
 
     public static final ModuleSpec<CommandArguments> COMMAND =
@@ -32,12 +32,12 @@ public final class CommandSpec {
                             "command",
                             CommandArguments.class,
                             """
-                            Runs a program on the host. Say with `creates`, `removes` or `unless` when it is not \
-                            needed: only then can a plan tell whether it will run, and only then is a second run of \
-                            the playbook harmless. It cannot be undone.\
+                            Runs a command on the host. Use `creates`, `removes` or `unless` to say when it is \
+                            not needed: without them a plan cannot predict whether it will run, and the \
+                            playbook is not idempotent. It cannot be rolled back.\
                             """,
                             """
-                            - name: Prepare the data folder
+                            - name: Prepare the data directory
                               command:
                                 cmd: /usr/bin/appctl init /srv/app
                                 creates: /srv/app/.initialised

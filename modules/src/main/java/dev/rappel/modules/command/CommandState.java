@@ -2,31 +2,30 @@ package dev.rappel.modules.command;
 
 import java.util.Optional;
 
-/**
- * The state of a command on a host.
+/** The state of a command on a host.
  *
- * @param need whether it has to be run
- * @param ran what it gave, once it was run
- */
+ * @param need whether it needs to run
+ *
+ * @param ran its result, once it has run */
 record CommandState(Need need, Optional<Ran> ran) {
-    /** Whether a command has to be run. */
+    /** Whether a command needs to run. */
     sealed interface Need {
-        /** Nothing says that it is not needed. */
+        /** No condition skips the command. */
         record Yes() implements Need {}
 
-        /** Something on the host says that it is not needed. */
+        /** A condition on the host skips the command. */
         record No(String why) implements Need {}
 
-        /** The folder for it is missing. */
+        /** The working directory does not exist. */
         record NoFolder(String folder) implements Need {}
     }
 
-    /**
-     * The result of a command that has run.
-     *
-     * @param status its exit status
-     * @param start when it was begun, in UTC, as ISO 8601
-     * @param seconds how long it took, with the way to the host and back
-     */
+    /** The result of a command that has run.
+ *
+ * @param status the exit status
+ *
+ * @param start the start time in UTC, in ISO 8601 format
+ *
+ * @param seconds the run time, including the round trip to the host */
     record Ran(int status, String out, String err, String start, double seconds) {}
 }

@@ -4,14 +4,11 @@ import dev.rappel.engine.module.Act;
 import java.util.List;
 import java.util.Optional;
 
-/** Predicts the effect of planned acts on a path that decides over a command. */
+/** Predicts how planned acts affect a path that a command's condition depends on. */
 final class PlannedPathCheck {
     private PlannedPathCheck() {}
 
-    /**
-     * Whether the path will be there or will not; empty where no act says so. A pattern is not
-     * matched: what it will find is not known.
-     */
+    /** Returns whether the path will exist, or empty if no act affects it. Globs are not expanded, because their future matches are unknown. */
     static Optional<Boolean> made(String path, List<Act> earlier) {
         Optional<Boolean> made = Optional.empty();
         for (Act act : earlier) {
@@ -32,7 +29,7 @@ final class PlannedPathCheck {
         return made;
     }
 
-    private static boolean isIn(String path, String folder) {
-        return path.equals(folder) || path.startsWith(folder + "/");
+    private static boolean isIn(String path, String directory) {
+        return path.equals(directory) || path.startsWith(directory + "/");
     }
 }

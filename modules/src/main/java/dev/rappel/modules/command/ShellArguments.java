@@ -7,13 +7,13 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import java.util.List;
 
-/** Arguments of {@code shell}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code shell}. Names follow Ansible where the meaning is the same. */
 public record ShellArguments(
         @FreeForm
-                @Doc("What the shell reads, as it stands: `|`, `>`, `$NAME` and `*` are its own.")
+                @Doc("The script, passed to the shell unchanged: `|`, `>`, `$NAME` and `*` have their usual meaning.")
                 @ExampleValue("\"du -s /srv | cut -f1\"")
                 String cmd,
-        @Doc("The shell, by its whole path; it is given `-c` and the text.")
+        @Doc("The absolute path of the shell. It is called with `-c` and the script.")
                 @DefaultValue("/bin/sh")
                 @ExampleValue("/bin/bash")
                 String executable,
@@ -26,7 +26,7 @@ public record ShellArguments(
         }
         if (!executable.startsWith("/")) {
             throw new IllegalArgumentException(
-                    "`executable` must be an absolute path, one that begins with `/`");
+                    "`executable` must be an absolute path, starting with `/`");
         }
     }
 

@@ -2,17 +2,17 @@ package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.ModuleSpec;
 
-/** Runs a text in a shell. */
+/** Runs a script in a shell. */
 public final class ShellModule extends CommandOrShellModule<ShellArguments> {
     public static final ModuleSpec<ShellArguments> SPEC =
             ModuleSpec.of(
                             "shell",
                             ShellArguments.class,
                             """
-                            Runs a text in a shell on the host, with pipes and all else that a shell knows; \
-                            without those `command` is safer. Say with `creates`, `removes` or `unless` when it is \
-                            not needed: only then can a plan tell whether it will run, and only then is a second \
-                            run of the playbook harmless. It cannot be undone.\
+                            Runs a shell script on the host, with pipes, redirections and expansion. If you \
+                            need none of these, `command` is safer. Use `creates`, `removes` or `unless` to \
+                            say when it is not needed: without them a plan cannot predict whether it will run, \
+                            and the playbook is not idempotent. It cannot be rolled back.\
                             """,
                             """
                             - name: Keep the list of packages

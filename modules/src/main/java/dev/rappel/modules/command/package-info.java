@@ -1,4 +1,4 @@
-/** Running a program on a host. */
+/** Modules that run a command on a host. */
 @NullMarked
 package dev.rappel.modules.command;
 

@@ -7,12 +7,12 @@ import dev.rappel.engine.value.ExampleValue;
 import java.util.List;
 import java.util.Optional;
 
-/** Arguments of {@code assert}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code assert}. Names follow Ansible where the meaning is the same. */
 public record AssertArguments(
         @InterpretedAs(ArgumentTextKind.CONDITION)
                 @Doc("Conditions that must all be true.")
                 @ExampleValue("[\"port > 1024\", \"size(groups['app']) >= 3\"]")
                 List<String> that,
-        @Doc("What to say when one is not.") @ExampleValue("port {{port}} is reserved")
+        @Doc("The message if a condition is false.") @ExampleValue("port {{port}} is reserved")
                 Optional<String> failMsg,
-        @Doc("What to say when all are.") @ExampleValue("all well") Optional<String> successMsg) {}
+        @Doc("The message if all conditions are true.") @ExampleValue("all checks passed") Optional<String> successMsg) {}

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that conditions are true. The engine judges them; what it found is the state. */
+/** Checks that conditions are true. The engine evaluates them, and the results are this module's state. */
 public final class AssertModule implements ReadOnlyModule<AssertArguments, AssertModule.Verdicts> {
-    /** The conditions, judged, in the order of the task. */
+    /** The evaluated conditions, in the order the task lists them. */
     public record Verdicts(List<ModuleCall.Judged> judged) {
         public Verdicts {
             judged = List.copyOf(judged);
@@ -35,11 +35,11 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
 
     @Override
     public Change<Verdicts> diff(Verdicts state, ModuleCall<AssertArguments> call) {
-        Optional<ModuleCall.Judged> wrong = with(state, Optional.of(false)).findFirst();
-        if (wrong.isPresent()) {
+        Optional<ModuleCall.Judged> failed = with(state, Optional.of(false)).findFirst();
+        if (failed.isPresent()) {
             return new Change.Blocked<>(
-                    call.args().failMsg().map(m -> m + "; ").orElse("") + why(wrong.get()),
-                    "make the condition true, or change what the playbook asks for",
+                    call.args().failMsg().map(m -> m + "; ").orElse("") + why(failed.get()),
+                    "make the condition true, or change the assertion",
                     Change.Lifted.BY_RESULTS);
         }
         List<Act> later =
@@ -54,14 +54,14 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
         return state.judged().stream().filter(j -> j.truth().equals(truth));
     }
 
-    private static String why(ModuleCall.Judged wrong) {
-        String seen = ValueText.line(wrong.seen());
-        return "`" + wrong.text() + "` is false" + (seen.isEmpty() ? "" : " with " + seen);
+    private static String why(ModuleCall.Judged failed) {
+        String seen = ValueText.line(failed.seen());
+        return "`" + failed.text() + "` is false" + (seen.isEmpty() ? "" : " with " + seen);
     }
 
     @Override
     public Value.Fields result(Verdicts state, ModuleCall<AssertArguments> call) {
-        String said = call.args().successMsg().orElse("all conditions are true");
-        return new ResultBuilder().put("msg", call.text("success_msg", said)).fields();
+        String message = call.args().successMsg().orElse("all conditions are true");
+        return new ResultBuilder().put("msg", call.text("success_msg", message)).fields();
     }
 }

@@ -4,20 +4,21 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
 
-/** The declarations of the modules that act on the run itself. */
+/** The declarations of the modules that control the run rather than a host. */
 public final class ControlSpecs {
     private ControlSpecs() {}
 
     private static final DeclaredOutput MSG =
-            new DeclaredOutput("msg", ValueType.Simple.TEXT, "What was said.");
+            new DeclaredOutput("msg", ValueType.Simple.TEXT, "The message.");
 
     public static final ModuleSpec<AssertArguments> ASSERT =
             ModuleSpec.of(
                             "assert",
                             AssertArguments.class,
                             """
-                            Conditions are true. One that is not fails the task, with the condition and the \
-                            values of its names. A plan blocks on what is already known to be false.\
+                            Checks that conditions are true. A false condition fails the task and is reported \
+                            with the values of its variables. A plan is blocked by a condition that is already \
+                            known to be false.\
                             """,
                             """
                             - name: There are enough hosts
@@ -31,7 +32,7 @@ public final class ControlSpecs {
             ModuleSpec.of(
                             "fail",
                             FailArguments.class,
-                            "Fails the task, always; best with `when`.",
+                            "Always fails the task; usually combined with `when`.",
                             """
                             - name: Refuse the old layout
                               fail:
@@ -44,20 +45,20 @@ public final class ControlSpecs {
             ModuleSpec.of(
                             "debug",
                             DebugArguments.class,
-                            "Shows a text or a value. Secrets stay masked.",
+                            "Prints a message or a value. Secrets stay masked.",
                             """
                             - debug:
                                 msg: "{{inventory_hostname}} gets {{version}}"
                             """)
-                    .results(new DeclaredOutput("msg", ValueType.Simple.ANY, "What was shown."));
+                    .results(new DeclaredOutput("msg", ValueType.Simple.ANY, "The printed message or value."));
 
     public static final ModuleSpec<SetFactArguments> SET_FACT =
             ModuleSpec.of(
                     "set_fact",
                     SetFactArguments.class,
                     """
-                    Sets variables on the host for the tasks that follow, in this run only. The names are the \
-                    arguments' names.\
+                    Sets host variables for subsequent tasks, in this run only. Each argument defines one \
+                    variable.\
                     """,
                     """
                     - set_fact:
@@ -69,8 +70,9 @@ public final class ControlSpecs {
                             "pause",
                             PauseArguments.class,
                             """
-                            Waits for a time, or for a person. A question that is the same for several hosts is \
-                            asked once. Between the batches of a roll use `soak` and `confirm` of the strategy.\
+                            Pauses for a fixed time or until the operator answers a prompt. A prompt that is \
+                            the same for several hosts is shown once. To pause between the batches of a \
+                            rollout, use the strategy's `soak` and `confirm`.\
                             """,
                             """
                             - pause:
@@ -78,9 +80,9 @@ public final class ControlSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "user_input", ValueType.Simple.TEXT, "What the person typed."),
+                                    "user_input", ValueType.Simple.TEXT, "The text that the user entered."),
                             new DeclaredOutput(
                                     "seconds",
                                     ValueType.Simple.DECIMAL,
-                                    "How long it took, in seconds."));
+                                    "The length of the pause in seconds."));
 }

@@ -9,22 +9,22 @@ import dev.rappel.engine.value.MutuallyExclusive;
 import dev.rappel.engine.value.Value;
 import java.util.Optional;
 
-/** Arguments of {@code debug}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code debug}. Names follow Ansible where the meaning is the same. */
 @MutuallyExclusive(
         value = {"msg", "var"},
         required = true)
 public record DebugArguments(
-        @Doc("A text, or any value, to show.") @ExampleValue("now at {{version}}")
+        @Doc("The message or value to print.") @ExampleValue("now at {{version}}")
                 Optional<Value> msg,
         @InterpretedAs(ArgumentTextKind.EXPRESSION)
-                @Doc("A variable or an expression whose value is shown.")
+                @Doc("A variable or expression whose value is printed.")
                 @ExampleValue("size(groups['app'])")
                 Optional<String> var,
-        @Doc("Shown only with as many `-v`.") @DefaultValue("0") @ExampleValue("1") int verbosity) {
+        @Doc("The minimum number of `-v` flags at which the message is printed.") @DefaultValue("0") @ExampleValue("1") int verbosity) {
 
     public DebugArguments {
         if (verbosity < 0) {
-            throw new IllegalArgumentException("`verbosity` is a number of `-v`: 0 or more");
+            throw new IllegalArgumentException("`verbosity` is a number of `-v` flags and must be 0 or more");
         }
     }
 }

@@ -9,9 +9,9 @@ import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import java.util.Optional;
 
-/** Shows a text or a value; its message is all there is to it. */
+/** Prints a message or a value, and has no other effect. */
 public final class DebugModule implements ReadOnlyModule<DebugArguments, DebugModule.Showing> {
-    /** The value to show. */
+    /** The value to print. */
     public record Showing(Value value) {}
 
     @Override

@@ -5,10 +5,10 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 
-/** Arguments of {@code fail}; Ansible's name. */
+/** Arguments of {@code fail}, named as in Ansible. */
 public record FailArguments(
         @FreeForm
-                @Doc("What to say.")
-                @DefaultValue("failed as the playbook asks")
+                @Doc("The failure message.")
+                @DefaultValue("failed as requested by the playbook")
                 @ExampleValue("this playbook is for version 3 only")
                 String msg) {}

@@ -8,9 +8,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 
-/** Fails, always: a way for a playbook to say no. */
+/** Always fails, which lets a playbook abort with its own message. */
 public final class FailModule implements ReadOnlyModule<FailArguments, FailModule.Said> {
-    /** The message of the playbook. */
+    /** The failure message from the playbook. */
     public record Said(String text) {}
 
     @Override
@@ -27,7 +27,7 @@ public final class FailModule implements ReadOnlyModule<FailArguments, FailModul
     public Change<Said> diff(Said state, ModuleCall<FailArguments> call) {
         return new Change.Blocked<>(
                 state.text(),
-                "this is the playbook's own message: its author knows more",
+                "this message comes from the playbook: see its `fail` task",
                 Change.Lifted.BY_RESULTS);
     }
 

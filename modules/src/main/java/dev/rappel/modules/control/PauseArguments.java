@@ -6,18 +6,17 @@ import dev.rappel.engine.value.MutuallyExclusive;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Arguments of {@code pause}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code pause}. Names follow Ansible where the meaning is the same. */
 @MutuallyExclusive({"seconds", "minutes"})
 public record PauseArguments(
-        @Doc("How long, in seconds.") @ExampleValue("30") Optional<Integer> seconds,
-        @Doc("How long, in minutes.") @ExampleValue("5") Optional<Integer> minutes,
+        @Doc("The length of the pause in seconds.") @ExampleValue("30") Optional<Integer> seconds,
+        @Doc("The length of the pause in minutes.") @ExampleValue("5") Optional<Integer> minutes,
         @Doc(
-                        "A question for the person at the terminal, who goes on with Enter. Without a"
-                                + " time it waits until there is an answer, and needs a terminal.")
+                        "A prompt for the operator, who continues by pressing Enter. Without a duration, the task waits indefinitely and requires a terminal.")
                 @ExampleValue("Has the load moved away from {{inventory_hostname}}?")
                 Optional<String> prompt) {
 
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration MAX_PAUSE = Duration.ofDays(7);
 
     public PauseArguments {
         check("seconds", seconds.map(Duration::ofSeconds));
@@ -25,17 +24,17 @@ public record PauseArguments(
     }
 
     private static void check(String name, Optional<Duration> time) {
-        if (time.isPresent() && (time.get().isNegative() || time.get().compareTo(LONGEST) > 0)) {
+        if (time.isPresent() && (time.get().isNegative() || time.get().compareTo(MAX_PAUSE) > 0)) {
             throw new IllegalArgumentException("`" + name + "` must be between 0 and seven days");
         }
     }
 
-    /** The length of the pause, where a time is given. */
+    /** The length of the pause, if specified. */
     Optional<Duration> time() {
         return seconds.map(Duration::ofSeconds).or(() -> minutes.map(Duration::ofMinutes));
     }
 
-    /** Whether a person must answer: when asked to, and when there is nothing else to wait for. */
+    /** Whether to prompt the operator: true if there is a prompt or no duration. */
     boolean asks() {
         return prompt.isPresent() || time().isEmpty();
     }

@@ -16,11 +16,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** Waits for a time, or for a person. */
+/** Pauses for a fixed time or until the operator answers a prompt. */
 public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseModule.Waited> {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** Whether this task has waited already in this run, and what came of it. */
+    /** The result of the pause; empty until it has happened in this run. */
     public record Waited(Optional<Value.Fields> outcome) {}
 
     @Override
@@ -46,7 +46,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
                                 time.isEmpty() ? Act.Kind.ASK : Act.Kind.CHECK,
                                 "a person",
                                 "answers" + (time.isEmpty() ? "" : ", within " + time))
-                        : Act.quiet(Act.Kind.CHECK, time, "goes by");
+                        : Act.quiet(Act.Kind.CHECK, time, "pause");
         return new Change.Some<>(
                 java.util.List.of(act),
                 new Waited(Optional.of(outcome("", Duration.ZERO))),
@@ -67,14 +67,14 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
         return outcome(typed, time.elapsed());
     }
 
-    /** Asks the person; where nobody is there the time goes by as it does when nobody answers. */
+    /** Prompts the operator. Without a terminal, waits out the duration as if the prompt were unanswered. */
     private static String ask(HostAccess host, PauseArguments args)
             throws Failure, InterruptedException {
         try {
-            return host.ask(args.prompt().orElse("Go on? Press Enter"), args.time()).orElse("");
-        } catch (Failure nobody) {
+            return host.ask(args.prompt().orElse("Press Enter to continue"), args.time()).orElse("");
+        } catch (Failure noTerminal) {
             if (args.time().isEmpty()) {
-                throw nobody;
+                throw noTerminal;
             }
             sleep(host, args.time().get());
             return "";
@@ -86,9 +86,9 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
         while (left.isPositive()) {
             host.reportProgress(
                     "waiting (" + time.minus(left).toSeconds() + "/" + time.toSeconds() + "s)");
-            Duration turn = left.compareTo(SECOND) < 0 ? left : SECOND;
-            host.pause(turn);
-            left = left.minus(turn);
+            Duration interval = left.compareTo(SECOND) < 0 ? left : SECOND;
+            host.pause(interval);
+            left = left.minus(interval);
         }
     }
 

@@ -6,9 +6,9 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.Value;
 import java.util.Map;
 
-/** Arguments of {@code set_fact}: any names, each with its value. */
+/** Arguments of {@code set_fact}: arbitrary variable names and their values. */
 public record SetFactArguments(
         @RemainingArguments
                 @DefaultValue("{}")
-                @Doc("The variables to set on the host, for the tasks that follow.")
+                @Doc("The host variables to set for subsequent tasks.")
                 Map<String, Value> facts) {}

@@ -9,10 +9,10 @@ import dev.rappel.modules.ReadOnlyModule;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** Sets variables for the tasks that follow; nothing happens on the host. */
+/** Sets variables for subsequent tasks without touching the host. */
 public final class SetFactModule
         implements ReadOnlyModule<SetFactArguments, SetFactModule.Variables> {
-    /** The variables, each with its value; secrets stay secret. */
+    /** The variables and their values. Secret values remain marked as secret. */
     public record Variables(Value.Fields values) {}
 
     @Override

@@ -1,4 +1,4 @@
-/** Tasks about the run itself: checks, messages, variables, pauses. */
+/** Modules that control the run itself: assertions, messages, variables and pauses. */
 @NullMarked
 package dev.rappel.modules.control;
 

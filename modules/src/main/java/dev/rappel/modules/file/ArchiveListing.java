@@ -18,18 +18,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The entries of an archive.
+/** The entries of an archive.
  *
- * @param sha256 of what all its files hold, one after the other
- * @param owners the distinct owners of a tar's entries; none for a zip
- */
+ * @param sha256 the hash of the concatenated contents of its files
+ *
+ * @param owners the distinct owners of a tar's entries; none for a zip */
 record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     static final ArchiveListing EMPTY = new ArchiveListing(List.of(), "", List.of());
 
-    /**
-     * An owner as a tar records it. tar restores the name if the host knows it, and else the id.
-     */
+    /** An owner as recorded in a tar. tar restores the name if it exists on the host, and otherwise the ID. */
     record Owner(String user, String uid, String group, String gid) {}
 
     private static final Pattern NAMED_LINE =
@@ -37,16 +34,15 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     private static final Pattern NUMERIC_LINE =
             Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ (\".*)");
 
-    /**
-     * One entry.
-     *
-     * @param type as ls has it: {@code -}, {@code d}, {@code l}; {@code h} for a second name
-     * @param target what a link leads to, or the first name
-     */
+    /** An archive entry.
+ *
+ * @param type as printed by ls: {@code -}, {@code d} or {@code l}; {@code h} for a hard link
+ *
+ * @param target the target of a symbolic or hard link */
     record Entry(char type, int mode, long size, String name, String target) {}
 
-    /** The line after tar's reason. */
-    private static final Pattern PARTING =
+    /** Matches the generic line that tar prints after the actual error. */
+    private static final Pattern TAR_EXIT_LINE =
             Pattern.compile("exiting now|Exiting with failure status");
 
     private static final Pattern LINE =
@@ -56,44 +52,44 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     private static final Pattern ZIP_LINE =
             Pattern.compile("([-dl?])(\\S{6,9}) +\\S+ +\\S+ +(\\d+) +\\S+ +\\S+ +\\S+ +\\S+ (.*)");
 
-    private static final ReentrantLock READING = new ReentrantLock();
-    private static final Map<List<String>, ArchiveListing> READ = new HashMap<>();
+    private static final ReentrantLock CACHE_LOCK = new ReentrantLock();
+    private static final Map<List<String>, ArchiveListing> CACHE = new HashMap<>();
 
-    /** Lists an archive of this machine, once for all hosts. */
+    /** Lists a local archive. The result is cached for all hosts. */
     static ArchiveListing here(UnarchiveArguments args, FileContent.Local archive)
             throws Failure, InterruptedException {
         List<String> key = new ArrayList<>(List.of(archive.sha256()));
         key.addAll(args.choice());
-        READING.lockInterruptibly();
+        CACHE_LOCK.lockInterruptibly();
         try {
-            ArchiveListing known = READ.get(key);
+            ArchiveListing known = CACHE.get(key);
             if (known == null) {
                 known = of(args, LocalShell.run(args.listing(archive.file().toString())));
-                READ.put(key, known);
+                CACHE.put(key, known);
             }
             return known;
         } finally {
-            READING.unlock();
+            CACHE_LOCK.unlock();
         }
     }
 
-    /** Reads the answer to {@link UnarchiveArguments#listing}. */
+    /** Parses the result of {@link UnarchiveArguments#listing}. */
     static ArchiveListing of(UnarchiveArguments args, ScriptResult reply) throws Failure {
         ArchiveListing listing = read(args.isZip(), reply.out());
         if (!reply.ok() || listing.entries.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the archive " + args.archive())
                     .why(
                             reply.ok()
-                                    ? "nothing is in it"
+                                    ? "it is empty"
                                     : reply.lines().stream()
-                                            .filter(line -> !PARTING.matcher(line).find())
+                                            .filter(line -> !TAR_EXIT_LINE.matcher(line).find())
                                             .reduce("", (_, last) -> last))
                     .evidence(reply.lastLines());
         }
         return listing;
     }
 
-    /** Reads what the listing of a tar or a zip printed. */
+    /** Parses a tar or zip listing. */
     static ArchiveListing read(boolean zip, String printed) {
         List<Entry> entries = new ArrayList<>();
         String sha256 = "";
@@ -101,16 +97,16 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
             Matcher found = (zip ? ZIP_LINE : LINE).matcher(line);
             if (found.matches()) {
                 String name = zip ? found.group(4) : unquoted(found.group(4));
-                // Zips made without a Unix know neither.
+                // Zips created on non-Unix systems record neither type nor mode.
                 char type = zip && name.endsWith("/") ? 'd' : found.group(1).charAt(0);
                 Entry entry =
                         new Entry(
                                 type == '?' ? '-' : type,
                                 mode(found.group(2)),
                                 Long.parseLong(found.group(3)),
-                                plain(name),
+                                normalize(name),
                                 zip || found.group(5) == null ? "" : unquoted(found.group(5)));
-                // Options may leave nothing of a name.
+                // Options such as --strip-components can leave the name empty.
                 if (!entry.name.isEmpty()) {
                     entries.add(entry);
                 }
@@ -146,25 +142,25 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
         return List.copyOf(ownersByIds.values());
     }
 
-    /** The name without {@code ./} before it and slashes after it. */
-    private static String plain(String name) {
+    /** Strips a leading {@code ./} and trailing slashes. */
+    private static String normalize(String name) {
         return name.replaceFirst("^(\\./+)+", "").replaceFirst("(?:^\\.)?/*$", "");
     }
 
-    private static int mode(String signs) {
-        if (signs.length() != 9) {
+    private static int mode(String flags) {
+        if (flags.length() != 9) {
             return -1;
         }
         int mode = 0;
         for (int i = 0; i < 9; i++) {
-            char sign = signs.charAt(i);
-            mode |= sign == '-' || sign == 'S' || sign == 'T' ? 0 : 0400 >> i;
-            mode |= i % 3 == 2 && "sStT".indexOf(sign) >= 0 ? 04000 >> (i / 3) : 0;
+            char symbol = flags.charAt(i);
+            mode |= symbol == '-' || symbol == 'S' || symbol == 'T' ? 0 : 0400 >> i;
+            mode |= i % 3 == 2 && "sStT".indexOf(symbol) >= 0 ? 04000 >> (i / 3) : 0;
         }
         return mode;
     }
 
-    /** Decodes a name in C's form, in which each byte that is not ASCII is an octal number. */
+    /** Decodes a C-quoted name, in which non-ASCII bytes are octal escapes. */
     private static String unquoted(String written) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int i = 0; i < written.length(); i++) {
@@ -175,30 +171,30 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
                 bytes.write(Integer.parseInt(written.substring(i + 1, i + 4), 8));
                 i += 3;
             } else {
-                char sign = written.charAt(++i);
-                int at = "abtnvfr".indexOf(sign);
-                bytes.write(at >= 0 ? 7 + at : sign);
+                char symbol = written.charAt(++i);
+                int at = "abtnvfr".indexOf(symbol);
+                bytes.write(at >= 0 ? 7 + at : symbol);
             }
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** The reason why it must not be unpacked; follows the archive's name. */
+    /** Returns why the archive must not be extracted, as a phrase that follows its name. */
     Optional<String> obstacle() {
         Set<String> names = new HashSet<>();
         Set<String> links = new HashSet<>();
         for (Entry entry : entries) {
-            if (leaves(entry.name)
-                    || (entry.type == 'h' && leaves(entry.target))
+            if (escapesDirectory(entry.name)
+                    || (entry.type == 'h' && escapesDirectory(entry.target))
                     || above(entry.name).stream().anyMatch(links::contains)) {
-                return Optional.of("has an entry that leaves the folder: " + entry.name);
+                return Optional.of("has an entry outside the destination directory: " + entry.name);
             }
             if (!names.add(entry.name) && entry.type != 'd') {
-                return Optional.of("has two entries of one name: " + entry.name);
+                return Optional.of("has duplicate entries: " + entry.name);
             }
             if (entry.type == 'l' && entry.target.isEmpty()) {
                 return Optional.of(
-                        "has a link, which only a tar can be asked about: " + entry.name);
+                        "has a symbolic link, whose target can only be checked in a tar archive:  " + entry.name);
             }
             if (entry.type == 'l') {
                 links.add(entry.name);
@@ -207,11 +203,11 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
         return Optional.empty();
     }
 
-    private static boolean leaves(String name) {
+    private static boolean escapesDirectory(String name) {
         return name.startsWith("/") || List.of(name.split("/", -1)).contains("..");
     }
 
-    /** The folders on the way to a name. */
+    /** Returns the ancestor directories of an entry. */
     static List<String> above(String name) {
         List<String> above = new ArrayList<>();
         for (int at = name.indexOf('/'); at > 0; at = name.indexOf('/', at + 1)) {
@@ -220,7 +216,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
         return above;
     }
 
-    /** All entries and the folders above them. */
+    /** Returns the names of all entries and their ancestor directories. */
     List<String> names() {
         return entries.stream()
                 .flatMap(entry -> Stream.concat(above(entry.name).stream(), Stream.of(entry.name)))
@@ -228,7 +224,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
                 .toList();
     }
 
-    /** The files that hold something of their own, in the archive's order. */
+    /** Returns the regular files, excluding hard links, in archive order. */
     List<String> files() {
         return entries.stream().filter(entry -> entry.type == '-').map(Entry::name).toList();
     }

@@ -1,6 +1,6 @@
 package dev.rappel.modules.file;
 
-/** Scripts that look at what an archive brings, unpack it, and take it back. */
+/** Scripts that inspect an archive's destination, extract the archive, and roll the extraction back. */
 final class ArchiveScripts {
     private ArchiveScripts() {}
 
@@ -9,11 +9,7 @@ final class ArchiveScripts {
             command -v unzip >/dev/null || { echo "a zip needs 'unzip', which is not installed" >&2; exit 127; }
             """;
 
-    /**
-     * Lists an archive: $1 and what follows are tar's words from the archive on. Names come as they
-     * are in it, with all that leads out of a folder, and in C's quotes. The pass that hashes the
-     * content lists one entry per owner again, by name.
-     */
+    /** Lists a tar archive. The parameters are tar's arguments, starting with the archive. Names are printed C-quoted and unsanitized, including any leading {@code /} or {@code ..}. The pass that hashes the content also lists one entry per owner, with owner names. */
     static final String LIST_TAR =
             """
             exec 4>&1
@@ -22,7 +18,7 @@ final class ArchiveScripts {
               sort -u -k 2,2 | sed 's/^/named /'
             """;
 
-    /** The same for unzip, which knows names that are not ASCII only by the locale. */
+    /** Lists a zip archive. unzip needs a UTF-8 locale to handle non-ASCII names. */
     static final String LIST_ZIP =
             NEEDS_UNZIP
                     + """
@@ -31,20 +27,14 @@ final class ArchiveScripts {
                     unzip -p "$@" | sha256sum
                     """;
 
-    /** $1 path. */
+    /** Tests whether the path $1 exists. */
     static final String EXISTS =
             """
             [ -e "$1" ] || [ -L "$1" ]
             """;
 
-    /**
-     * $1 folder, $2 owner or empty, $3 group or empty, $4 a line {@code user:uid:group:gid} for
-     * each owner in the archive, then names in the folder. Prints who would own new files; whether
-     * the folder may be written to, its path without links, and the numbers of owner and group;
-     * then of each name that is there type and mode, owner, group, size, time and name, and of
-     * links besides what type they lead to, their target and name. Find takes a while for each
-     * name, stat does not.
-     */
+    /** Inspects the destination. $1 directory, $2 owner or empty, $3 group or empty, $4 one {@code user:uid:group:gid} line per owner in the archive, then names in the directory.
+ * <p>Prints the owner of new files, whether the directory is writable, its canonical path, and the IDs of the owner and group. For each existing name it prints type and mode, owner, group, size, mtime and name; for links also the target's type, the target and the name. Uses stat where possible, because find is slow with many arguments. */
     static final String LOOK =
             """
             name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }
@@ -65,7 +55,7 @@ final class ArchiveScripts {
               xargs -0 -r sh -c 'find "$@" -maxdepth 0 -printf "%Y\\0%l\\0%p\\0"' sh | base64 | tr -d '\\n')"
             """;
 
-    /** $1 folder, then names of files in it. */
+    /** Hashes the concatenated files. $1 directory, then file names in it. */
     static final String SUM =
             """
             cd -- "$1" || exit
@@ -73,7 +63,7 @@ final class ArchiveScripts {
             printf './%s\\0' "$@" | xargs -0 -r cat -- | sha256sum
             """;
 
-    /** $1 folder, $2 a place for what was there, then names of files and links in it. */
+    /** Backs up the entries to be overwritten. $1 directory, $2 backup name, then names of files and links in it. */
     static final String KEEP =
             BackupScripts.FOLDER
                     + """
@@ -86,10 +76,7 @@ final class ArchiveScripts {
                       mv -f -T -- "$kept.$$" "$kept" || { rm -f -- "$kept.$$"; clear; exit 1; }
                     """;
 
-    /**
-     * $1 folder, then tar's words from the archive on. Folders that are there keep their rights,
-     * and a link to one stays.
-     */
+    /** Extracts a tar archive. $1 directory, then tar's arguments, starting with the archive. Existing directories keep their permissions, and symbolic links to directories are preserved. */
     static final String UNTAR =
             """
             cd -- "$1" || exit
@@ -97,7 +84,7 @@ final class ArchiveScripts {
             tar --no-overwrite-dir --keep-directory-symlink -xpf "$@"
             """;
 
-    /** The same for unzip. */
+    /** Like {@link #UNTAR}, for a zip archive. */
     static final String UNZIP =
             NEEDS_UNZIP
                     + """
@@ -106,10 +93,7 @@ final class ArchiveScripts {
                     LC_ALL=C.UTF-8 unzip -oq "$@" >&2
                     """;
 
-    /**
-     * $1 folder, $2 owner in chown's form or empty, $3 mode of files or empty, $4 mode of folders,
-     * then names in it.
-     */
+    /** Sets ownership and mode. $1 directory, $2 owner in chown's format or empty, $3 file mode or empty, $4 directory mode, then names in the directory. */
     static final String RIGHTS =
             """
             cd -- "$1" || exit
@@ -123,10 +107,7 @@ final class ArchiveScripts {
                 find "$@" -maxdepth 0 -type d -exec chmod -- "$folders" {} +' "$mode" "$folders"
             """;
 
-    /**
-     * $1 folder, $2 the place for what was there, then names that were not, those in a folder
-     * before it. One that something else was put into stays.
-     */
+    /** Rolls back an extraction. $1 directory, $2 backup name, then the newly created names, children before parents. A directory that is not empty is kept. */
     static final String BACK =
             BackupScripts.FOLDER
                     + """

@@ -1,28 +1,13 @@
 package dev.rappel.modules.file;
 
-/**
- * Scripts that keep what was at a path, and put it back.
- *
- * <p>Nothing of it stays in the path's own folder: programs that read all files of a folder, such
- * as logrotate, p11-kit or what reads {@code authorized_keys.d}, would take an old file for one
- * more of theirs. It stays on the same file system, so that it comes and goes in one step with its
- * owner, mode and SELinux label.
- *
- * <p>Each script gets $1, the path, and $2, where an earlier version kept it: beside the path. That
- * name is used below the backup folder too.
- */
+/** Scripts that back up a path and restore it.
+ * <p>Backups are not stored in the path's own directory, because programs that read every file in a directory (logrotate, p11-kit, readers of {@code authorized_keys.d}) would load them. They stay on the same file system, so a rename moves them atomically with their owner, mode and SELinux label.
+ * <p>Each script takes $1, the path, and $2, the sibling path where earlier Rappel versions stored the backup. The same name is used under the backup directory. */
 final class BackupScripts {
     private BackupScripts() {}
 
-    /**
-     * {@code search PLACE} sets {@code kept} to where a backup is, {@code PLACE} being beside its
-     * path; without one it fails, and {@code kept} is {@code PLACE}. {@code away PLACE} sets {@code
-     * kept} to where a new one goes, and {@code clear} removes folders that it left empty.
-     *
-     * <p>The folder is root's own where that is on the same file system, else one at the top of the
-     * path's file system, or as far up as the task's user may write. In a folder like /tmp, where
-     * everybody has files, an old one harms nobody.
-     */
+    /** Shell functions that locate backups. {@code PLACE} is the sibling path of the original. {@code search PLACE} sets {@code kept} to the existing backup; if there is none, it fails and sets {@code kept} to {@code PLACE}. {@code away PLACE} sets {@code kept} to the location for a new backup. {@code clear} removes empty backup directories.
+ * <p>The backup directory is {@code /var/lib/rappel/backup} if that is on the same file system. Otherwise it is at the top of the path's file system, or in the highest directory that the task's user can write to. In a shared directory such as /tmp a backup is harmless and stays next to the original. */
     static final String FOLDER =
             """
             store=/var/lib/rappel/backup
@@ -62,11 +47,8 @@ final class BackupScripts {
             clear() { [ -z "$root" ] || (cd -- "${root%/*}/" && rmdir -p -- "${root##*/}$at") 2>/dev/null || :; }
             """;
 
-    /**
-     * Moves on the copy of an earlier change, because the way back leads over it: of the same run,
-     * or of one that was killed, and then nothing else has it any more.
-     */
-    private static final String ROOM =
+    /** Rotates an existing backup, which rollback still needs. It comes from an earlier change in this run, or from a killed run, in which case it is the only copy. */
+    private static final String ROTATE =
             """
             if [ -e "$kept" ] || [ -L "$kept" ]; then
               n=1
@@ -75,11 +57,7 @@ final class BackupScripts {
             fi
             """;
 
-    /**
-     * $3 a name for a copy. A second name for the file needs no room on the disk. Only root may
-     * give one to another's file, or copy it as it is; so that it can come back, it is moved
-     * itself, and its copy stands in for it.
-     */
+    /** Backs up a file; $3 is a temporary name for a copy. Prefers a hard link, which uses no disk space. Only root can hard-link another user's file or copy it with its ownership, so in that case the original is moved to the backup and the copy replaces it. */
     static final String KEEP =
             FOLDER
                     + """
@@ -87,7 +65,7 @@ final class BackupScripts {
                     away "$2"
                     if [ "$1" -ef "$kept" ]; then exit 0; fi
                     """
-                    + ROOM
+                    + ROTATE
                     + """
                     if ln -- "$1" "$kept" 2>/dev/null; then exit 0; fi
                     copy=${kept%/*}/${3##*/}.$$
@@ -99,16 +77,13 @@ final class BackupScripts {
                     fi
                     """;
 
-    /**
-     * Moves a path aside; mounts in a folder would go with it, and are not its own. There is room
-     * at {@code kept} whatever comes after, so that the way back knows what lies there.
-     */
+    /** Moves a path to its backup location. Refuses if anything is mounted under it, because the mount would move too. Always rotates an existing backup first, so that rollback can rely on what it finds at {@code kept}. */
     static final String ASIDE =
             FOLDER
                     + """
                     away "$2"
                     """
-                    + ROOM
+                    + ROTATE
                     + """
                     if [ ! -e "$1" ] && [ ! -L "$1" ]; then clear; exit 0; fi
                     above=$(readlink -f -- "${1%/*}/") || exit
@@ -122,10 +97,7 @@ final class BackupScripts {
                     mv -f -T -- "$1" "$kept"
                     """;
 
-    /**
-     * Puts back what was moved aside, the last one first. What something has made there meanwhile,
-     * such as a service its own folder, is kept beside it.
-     */
+    /** Restores the most recent backup made by {@link #ASIDE}. Anything created at the path since, such as a directory that a service recreated, is moved next to the backup. */
     static final String ASIDE_BACK =
             FOLDER
                     + """
@@ -143,12 +115,8 @@ final class BackupScripts {
                     clear
                     """;
 
-    /**
-     * {@code covered PATH SHA256} tells whether another change has come after the one that wrote
-     * this there, as one for another name of the same machine: then that has kept it, and what
-     * stands there now is not ours to take away. What a program has made of our file is.
-     */
-    private static final String HOLDS =
+    /** {@code covered PATH SHA256} tests whether a later change has replaced the file we wrote, for example under another inventory name of the same machine. That change has backed up our file, so the current file must not be removed. A file that some other program modified is still rolled back. */
+    private static final String HASH_FUNCTIONS =
             """
             is() { [ -f "$1" ] && [ ! -L "$1" ] && h=$(sha256sum < "$1") && [ "${h%% *}" = "$2" ]; }
             holds() {
@@ -158,10 +126,10 @@ final class BackupScripts {
             covered() { holds "$2" && ! is "$1" "$2"; }
             """;
 
-    /** $3 its sha256, $4 mode and $5 uid:gid before; $6 the sha256 of what was written. */
+    /** Restores a regular file. $3 its previous SHA-256, $4 mode and $5 uid:gid; $6 the SHA-256 of the written content. */
     static final String PLAIN_BACK =
             FOLDER
-                    + HOLDS
+                    + HASH_FUNCTIONS
                     + """
                     owned() { [ "$(stat -c %u:%g -- "$1")" = "$2" ]; }
                     search "$2"
@@ -179,19 +147,19 @@ final class BackupScripts {
                     [ "$((0$(stat -c %a -- "$1")))" -eq "$(($4))" ] || chmod -- "$4" "$1"
                     """;
 
-    /** $3 the sha256 of what was written. */
+    /** Removes a newly created file. $3 the SHA-256 of the written content. */
     static final String FILE_GONE =
             FOLDER
-                    + HOLDS
+                    + HASH_FUNCTIONS
                     + """
                     search "$2"
                     covered "$1" "$3" || rm -f -- "$1"
                     """;
 
-    /** $3 the sha256 of what was written, $4 what the link led to that was there before. */
+    /** Restores a link that a file replaced. $3 the SHA-256 of the written content, $4 the link's target. */
     static final String LINK_FOR_FILE =
             FOLDER
-                    + HOLDS
+                    + HASH_FUNCTIONS
                     + """
                     search "$2"
                     if covered "$1" "$3"; then exit 0; fi
@@ -201,10 +169,7 @@ final class BackupScripts {
                     [ -L "$1" ]
                     """;
 
-    /**
-     * Nobody goes back any more: $1 where an earlier version kept what was changed, $2 what was
-     * removed.
-     */
+    /** Deletes backups once rollback is no longer possible. $1 the sibling backup path for changed files, $2 the one for removed files. */
     static final String FORGET =
             FOLDER
                     + """

@@ -9,36 +9,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Arguments of {@code blockinfile}; Ansible's names and rules. */
+/** Arguments of {@code blockinfile}, with Ansible's names and semantics. */
 @MutuallyExclusive({"insertafter", "insertbefore"})
 public record BlockinfileArguments(
         @FlattenedRecord EditedFileArguments file,
-        @Doc("Whether the block must be in the file, or must not.") @DefaultValue("present")
+        @Doc("Whether the block should be present in the file or absent.") @DefaultValue("present")
                 State state,
-        @Doc("The lines between the markers. Without any, the block is removed.")
+        @Doc("The lines between the markers. If empty, the block is removed.")
                 @DefaultValue("\"\"")
                 @ExampleValue("\"10.0.0.1 db1\"")
                 String block,
         @Doc(
-                        "The lines before and after the block; `{mark}` stands for `marker_begin` and"
-                                + " `marker_end`. Each block of a file needs markers of its own.")
+                        "The marker line before and after the block; `{mark}` is replaced with `marker_begin` or `marker_end`. Each block in a file needs unique markers.")
                 @DefaultValue("\"# {mark} ANSIBLE MANAGED BLOCK\"")
                 @ExampleValue("\"# {mark} cluster\"")
                 String marker,
-        @Doc("The word for `{mark}` before the block.") @DefaultValue("BEGIN") String markerBegin,
-        @Doc("The word for `{mark}` after the block.") @DefaultValue("END") String markerEnd,
+        @Doc("The value of `{mark}` in the opening marker.") @DefaultValue("BEGIN") String markerBegin,
+        @Doc("The value of `{mark}` in the closing marker.") @DefaultValue("END") String markerEnd,
         @Doc(
-                        "Where a new block goes: after the last line that this regular expression"
-                                + " matches, or at the end of the file.")
+                        "A regular expression. A new block is inserted after the last matching line, or else at the end of the file.")
                 @ExampleValue("^127")
                 Optional<String> insertafter,
-        @Doc("The same for the line before; `BOF` is the beginning of the file.")
+        @Doc("Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
                 @ExampleValue("BOF")
                 Optional<String> insertbefore,
-        @Doc("Whether an empty line stands before the block, unless that is the first of the file.")
+        @Doc("Whether to ensure a blank line before the block, unless it starts the file.")
                 @DefaultValue("false")
                 boolean prependNewline,
-        @Doc("Whether an empty line stands after the block, unless that is the last of the file.")
+        @Doc("Whether to ensure a blank line after the block, unless it ends the file.")
                 @DefaultValue("false")
                 boolean appendNewline)
         implements TextEditArguments {
@@ -47,11 +45,10 @@ public record BlockinfileArguments(
     public BlockinfileArguments {
         if (!marker.contains(MARK) || markerBegin.equals(markerEnd)) {
             throw new IllegalArgumentException(
-                    "`marker` needs `{mark}`, and another word for the beginning than for the end:"
-                            + " else the block is not found again");
+                    "`marker` must contain `{mark}`, and `marker_begin` must differ from `marker_end`, or the block cannot be found again");
         }
         if ((marker + markerBegin + markerEnd).contains("\n")) {
-            throw new IllegalArgumentException("a marker is one line");
+            throw new IllegalArgumentException("a marker must be a single line");
         }
         insertafter.ifPresent(r -> PythonPattern.of("insertafter", r));
         insertbefore.ifPresent(r -> PythonPattern.of("insertbefore", r));
@@ -70,7 +67,7 @@ public record BlockinfileArguments(
         return marker.replace(MARK, markerEnd);
     }
 
-    /** Ansible would write a second block, or remove what is not between the markers. */
+    /** Rejects unbalanced markers, where Ansible would add a second block or remove lines outside the block. */
     @Override
     public Optional<String> obstacle(String text) {
         TextLines lines = new TextLines(text);
@@ -107,7 +104,7 @@ public record BlockinfileArguments(
         return lines.toString();
     }
 
-    /** Whether a block must be there. */
+    /** Whether the block should be present. */
     public enum State {
         PRESENT,
         ABSENT

@@ -9,10 +9,9 @@ public final class BlockinfileModule extends EditModule<BlockinfileArguments> {
                             "blockinfile",
                             BlockinfileArguments.class,
                             """
-                            Lines between two marker lines are in a file on the host, or are not. Blocks that \
-                            Ansible has written are found by the same markers. The plan shows the difference of \
-                            the text, and the file that was there is kept until the run is over, so that the \
-                            change can be undone.\
+                            Adds, updates or removes a block of lines between two marker lines in a file. The \
+                            markers are compatible with Ansible's. The plan shows a diff. The previous file is \
+                            kept until the run ends, so the change can be rolled back.\
                             """,
                             """
                             - name: Names of the cluster's hosts

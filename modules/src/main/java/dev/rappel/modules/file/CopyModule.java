@@ -9,7 +9,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import java.util.List;
 import java.util.Optional;
 
-/** Copies a file of this machine, a text, or another file of the host to a path on the host. */
+/** Copies a local file, a string, or another file on the host to a path on the host. */
 public final class CopyModule extends FilePlacementModule<CopyArguments> {
     @Override
     public ModuleSpec<CopyArguments> spec() {
@@ -69,8 +69,7 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
         return other.isPresent()
                 ? new Change.Blocked<>(
                         "%s is %s".formatted(call.args().hostSrc().get(), other.get().at().noun()),
-                        "correct `src`, which names a file of the host, or make that in an earlier"
-                                + " task",
+                        "correct `src`, which must be a file on the host, or create it in an earlier task",
                         Change.Lifted.BY_PROGRAMS)
                 : super.diff(state, call);
     }

@@ -5,21 +5,20 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The checksum that a downloaded file must have.
+/** The expected checksum of a downloaded file.
  *
- * @param algorithm as in the name of the program that prints it: {@code sha256} of {@code
- *     sha256sum}
- * @param hash in small letters; empty where a server publishes it
- * @param url the address of a file with hashes; empty where the hash is known
- */
+ * @param algorithm the prefix of the coreutils command, such as {@code sha256} for {@code sha256sum}
+ *
+ * @param hash lowercase hex; empty if it is read from {@code url}
+ *
+ * @param url the URL of a checksum file; empty if the hash is given directly */
 record DownloadChecksum(String algorithm, String hash, String url) {
-    private static final Pattern WRITTEN =
+    private static final Pattern SYNTAX =
             Pattern.compile("(?i)(md5|sha(?:1|224|256|384|512)):(?:([0-9a-f]+)|(\\S+))");
 
-    /** Empty for what is none. */
+    /** Parses {@code ALGORITHM:HASH} or {@code ALGORITHM:URL}; returns empty if invalid. */
     static Optional<DownloadChecksum> parse(String written) {
-        Matcher parts = WRITTEN.matcher(written);
+        Matcher parts = SYNTAX.matcher(written);
         if (!parts.matches()) {
             return Optional.empty();
         }
@@ -39,7 +38,7 @@ record DownloadChecksum(String algorithm, String hash, String url) {
         };
     }
 
-    /** The SHA-256, where the task itself gives it. */
+    /** The SHA-256, if the task specifies it directly. */
     Optional<String> sha256() {
         return algorithm.equals("sha256") && !hash.isEmpty() ? Optional.of(hash) : Optional.empty();
     }

@@ -8,17 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Scripts that fetch a file from a server, or check the one that is there. */
+/** Scripts that download a file or verify an existing one. */
 final class DownloadScripts {
     private DownloadScripts() {}
 
-    /**
-     * Shell functions. {@code get PLACE} prints what a server gives for the address in {@code url},
-     * by the settings in {@code curl}, or in {@code wget}, which are then kept in that place for a
-     * while: wget reads them from a plain file only. {@code published NAME ALGORITHM} prints the
-     * hash of that file, from the output of {@code sha256sum}, {@code sha256sum --tag} or {@code
-     * openssl dgst}, or from a hash alone. What may be secret is on no command line.
-     */
+    /** Shell functions for downloads. Secrets never appear on a command line.
+ * <p>{@code get PLACE} downloads {@code $url} to stdout, using the config in {@code $curl} or {@code $wget}. The latter is written temporarily to {@code PLACE}, because wget reads its config only from a regular file.
+ * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code sha256sum}, {@code sha256sum --tag} or {@code openssl dgst}, or from a bare hash. */
     private static final String FUNCTIONS =
             """
             get() {
@@ -54,11 +50,7 @@ final class DownloadScripts {
             }
             """;
 
-    /**
-     * Follows a {@link PathQuery}: says whether the file there has the checksum. $1 its algorithm,
-     * $2 the hash or empty, $3 the file's name for the server, $4 a curl config for the file of
-     * hashes, $5 a wgetrc for it, $6 its address.
-     */
+    /** Appended to a {@link PathQuery} script; reports whether the existing file matches the checksum. $1 algorithm, $2 hash or empty, $3 the file name on the server, and for the checksum file $4 a curl config, $5 a wgetrc and $6 its URL. */
     private static final String CHECK =
             """
             shift 10
@@ -73,10 +65,7 @@ final class DownloadScripts {
             fi
             """;
 
-    /**
-     * $1 to $6 as above, of the file of hashes; $7 a curl config for the file itself, $8 a wgetrc,
-     * $9 its address, $10 a name for the new file, $11 path, $12 mode, $13 uid:gid or empty.
-     */
+    /** $1 to $6 as for {@link #CHECK}. For the download: $7 a curl config, $8 a wgetrc, $9 URL, $10 temporary path, $11 destination, $12 mode, $13 uid:gid or empty. */
     private static final String FETCH =
             """
             algorithm=$1 want=$2 name=$3 curl=$4 wget=$5 url=$6
@@ -111,20 +100,20 @@ final class DownloadScripts {
                     echo "$sum"
                     """;
 
-    /** A script that looks at the path and, with its last line, at the file's checksum. */
+    /** Extends a path query with a checksum test, whose result is the last line of output. */
     static Script check(Script query, ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
         List<Value> parameters = new ArrayList<>(query.parameters());
-        parameters.addAll(words(call, checksum));
+        parameters.addAll(checksumParameters(call, checksum));
         return new Script(
                 query.text() + FUNCTIONS + CHECK, parameters, environment(call), query.deadline());
     }
 
-    /** Whether {@link #check} found the file to have the checksum. */
+    /** Whether the output of {@link #check} reports a matching checksum. */
     static boolean isGenuine(String printed) {
         return printed.lines().anyMatch("genuine"::equals);
     }
 
-    /** Fetches the file, and puts it in place when it is the right one; prints its SHA-256. */
+    /** Returns a script that downloads the file, verifies it, moves it into place and prints its SHA-256. */
     static Script fetch(
             ModuleCall<GetUrlArguments> call,
             HostPath target,
@@ -133,7 +122,7 @@ final class DownloadScripts {
         GetUrlArguments args = call.args();
         List<Value> parameters =
                 new ArrayList<>(
-                        words(call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
+                        checksumParameters(call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
         parameters.add(new Value.Secret(new Value.Text(curl(args, args.url()))));
         parameters.add(new Value.Secret(new Value.Text(wget(args, args.url()))));
         parameters.add(call.text("url", args.url()));
@@ -144,7 +133,7 @@ final class DownloadScripts {
         return new Script(FUNCTIONS + FETCH, parameters, environment(call), args.deadline());
     }
 
-    private static List<Value> words(ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
+    private static List<Value> checksumParameters(ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
         GetUrlArguments args = call.args();
         return List.of(
                 new Value.Text(checksum.algorithm()),

@@ -4,10 +4,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
 import java.util.Optional;
 
-/**
- * Content that the host fetches from a server. Its hash is known from the task, or once it is
- * there.
- */
+/** Content that the host downloads. Its hash comes from the task, or is known only after the download. */
 record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implements NewContent {
     @Override
     public long size() {
@@ -31,7 +28,7 @@ record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implem
 
     @Override
     public String words() {
-        return "from " + (call.secret().contains("url") ? "a secret address" : call.args().url());
+        return "from " + (call.secret().contains("url") ? "a secret URL" : call.args().url());
     }
 
     @Override

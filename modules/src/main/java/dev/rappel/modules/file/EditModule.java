@@ -20,7 +20,7 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
                 false);
     }
 
-    /** The text that is there; empty where it cannot be edited. */
+    /** The current text of the file; empty if it cannot be edited. */
     private static Optional<String> text(PathState state) {
         return switch (state.at()) {
             case PathEntry.Plain plain -> plain.text();
@@ -53,7 +53,7 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
             if (!edit.file().create()) {
                 return new Change.Blocked<>(
                         "there is no file " + path,
-                        "correct `path`, or say `create: true` where the task is to make it",
+                        "correct `path`, or set `create: true` to create the file",
                         Change.Lifted.BY_PROGRAMS);
             }
         }
@@ -64,7 +64,7 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
                             ? "%s is not UTF-8 text of at most %s"
                                     .formatted(path, QuantityText.size(PathQuery.EDIT_LIMIT))
                             : path + " is " + state.at().noun(),
-                    "edit it with `command`, or put a whole file there with `copy`",
+                    "edit it with `command`, or replace the whole file with `copy`",
                     Change.Lifted.BY_ACTS);
         }
         Optional<String> obstacle = edit.obstacle(text.get());
@@ -77,7 +77,7 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
                 ? super.diff(state, call)
                 : new Change.Blocked<>(
                         "each run would change " + path + " again",
-                        "let `regexp` match what the task writes, and no other line",
+                        "make `regexp` match the line that the task writes, and no other",
                         Change.Lifted.BY_ACTS);
     }
 

@@ -6,24 +6,23 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import java.util.Optional;
 
-/** The file whose text is edited, shared by {@code lineinfile} and {@code blockinfile}. */
+/** Arguments for the edited file, shared by {@code lineinfile} and {@code blockinfile}. */
 record EditedFileArguments(
-        @Doc("The absolute path of the file on the host. A link there stays, and its file changes.")
+        @Doc("The absolute path of the file on the host. A symbolic link is followed.")
                 @ExampleValue("/etc/hosts")
                 String path,
-        @Doc("Whether a file that is missing is made; the task fails otherwise.")
+        @Doc("Whether to create a missing file. Otherwise the task fails.")
                 @DefaultValue("false")
                 boolean create,
         @Doc(
-                        "A command that checks the new text before it takes its place; `%s` stands for"
-                                + " its file. The old one stays when the status is not 0.")
+                        "A command that validates the new content before it replaces the file; `%s` is the path of the temporary file. On a nonzero exit status the old file is kept.")
                 @ExampleValue("/usr/sbin/sshd -t -f %s")
                 Optional<String> validate,
         @FlattenedRecord FileOwnership rights) {
 
     EditedFileArguments {
         if (HostPath.of("path", path).isRoot() || path.endsWith("/")) {
-            throw new IllegalArgumentException("`path` names a file: it must not end with `/`");
+            throw new IllegalArgumentException("`path` must be a file and must not end with `/`");
         }
         var _ = FilePlacement.validation(validate);
     }
@@ -32,7 +31,7 @@ record EditedFileArguments(
         return HostPath.of("path", path);
     }
 
-    /** The file with another text, where links lead to it. */
+    /** Returns the placement of new content at the file's canonical path. */
     FilePlacement with(NewContent content, HostPath real) {
         return new FilePlacement(real, content, rights, FilePlacement.validation(validate), true);
     }

@@ -6,33 +6,31 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FileMode;
 import java.util.Optional;
 
-/** Arguments of {@code file}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code file}. Names follow Ansible where the meaning is the same. */
 public record FileArguments(
         @Doc("The absolute path on the host.") @ExampleValue("/srv/app/data") String path,
         @Doc(
-                        "What must be there. Left out, whatever is there keeps its kind; with `recurse` it is"
-                                + " a folder.")
+                        "The desired state. If omitted, the existing path keeps its type; with `recurse` the default is `directory`.")
                 @ExampleValue("directory")
                 Optional<State> state,
-        @Doc("What a link points to; only with `state: link`.") @ExampleValue("/srv/app/releases/7")
+        @Doc("The target of the link; only with `state: link`.") @ExampleValue("/srv/app/releases/7")
                 Optional<String> src,
-        @Doc("The user that owns it.") @ExampleValue("app") Optional<String> owner,
-        @Doc("The group that owns it.") @ExampleValue("app") Optional<String> group,
+        @Doc("The owner.") @ExampleValue("app") Optional<String> owner,
+        @Doc("The group.") @ExampleValue("app") Optional<String> group,
         @Doc("The permission bits.") @ExampleValue("\"0750\"") Optional<FileMode> mode,
-        @Doc("Whether owner, group and mode hold for all that is in the folder too.")
+        @Doc("Whether to apply owner, group and mode to the directory's contents recursively.")
                 @DefaultValue("false")
                 boolean recurse,
-        @Doc("Whether a link takes the place of a file that is there.") @DefaultValue("false")
+        @Doc("Whether a link may replace an existing file.") @DefaultValue("false")
                 boolean force,
         @Doc(
-                        "Whether a link at the path is looked through, so that the rights are those of"
-                                + " what it leads to. With `state: link` and `state: absent` it never is.")
+                        "Whether to follow a symbolic link at the path and set the permissions of its target. Links are never followed with `state: link` or `state: absent`.")
                 @DefaultValue("true")
                 boolean follow,
-        @Doc("Goes with `state: touch`: the time of the last change stays.")
+        @Doc("With `state: touch`, preserves the modification time.")
                 @ExampleValue("preserve")
                 Optional<Time> modificationTime,
-        @Doc("Goes with `state: touch`: the time of the last access stays.")
+        @Doc("With `state: touch`, preserves the access time.")
                 @ExampleValue("preserve")
                 Optional<Time> accessTime) {
 
@@ -43,20 +41,18 @@ public record FileArguments(
         if (src.isPresent() != (kind == State.LINK)) {
             throw new IllegalArgumentException(
                     kind == State.LINK
-                            ? "`state: link` needs `src`, what the link points to"
-                            : "`src` goes with `state: link` only");
+                            ? "`state: link` needs `src`, the target of the link"
+                            : "`src` is only valid with `state: link`");
         }
         if (src.isPresent() && (src.get().isEmpty() || src.get().indexOf('\0') >= 0)) {
             throw new IllegalArgumentException("`src` must name a path");
         }
         if (kind == State.TOUCH && (modificationTime.isEmpty() || accessTime.isEmpty())) {
             throw new IllegalArgumentException(
-                    "`state: touch` alone would change the file in each run: add"
-                            + " `modification_time: preserve` and `access_time: preserve`, and it is"
-                            + " made where it is missing");
+                    "`state: touch` alone would change the file on every run: add `modification_time: preserve` and `access_time: preserve` to create it only if it is missing");
         }
         if (recurse && kind != State.DIRECTORY) {
-            throw new IllegalArgumentException("`recurse` goes with `state: directory` only");
+            throw new IllegalArgumentException("`recurse` is only valid with `state: directory`");
         }
         if (recurse && owner.isEmpty() && group.isEmpty() && mode.isEmpty()) {
             throw new IllegalArgumentException("`recurse` needs `owner`, `group` or `mode`");
@@ -70,11 +66,11 @@ public record FileArguments(
         }
         if (kind == State.ABSENT && where.depth() <= 1) {
             throw new IllegalArgumentException(
-                    where.text() + " is not removed; name something below it");
+                    where.text() + " cannot be removed; specify a path below it");
         }
         if (kind == State.ABSENT && (owner.isPresent() || group.isPresent() || mode.isPresent())) {
             throw new IllegalArgumentException(
-                    "`owner`, `group` and `mode` do not go with `state: absent`");
+                    "`owner`, `group` and `mode` cannot be combined with `state: absent`");
         }
     }
 
@@ -82,7 +78,7 @@ public record FileArguments(
         return state.orElse(recurse ? State.DIRECTORY : State.FILE);
     }
 
-    /** The wanted state, where none is given the one that the other arguments go with. */
+    /** The desired state, defaulting to the one implied by the other arguments. */
     State kind() {
         return kind(state, recurse);
     }
@@ -91,23 +87,23 @@ public record FileArguments(
         return new FileOwnership(owner, group, mode);
     }
 
-    /** The wanted state of the path. */
+    /** The desired state of the path. */
     public enum State {
-        /** A file; it must exist already. */
+        /** A file, which must already exist. */
         FILE,
-        /** A file; an empty one is made where there is none. */
+        /** A file, which is created empty if missing. */
         TOUCH,
-        /** A folder; those above it that are missing are made as well, with the same rights. */
+        /** A directory. Missing parents are created with the same permissions. */
         DIRECTORY,
         /** A symbolic link. */
         LINK,
-        /** Nothing. */
+        /** The path does not exist. */
         ABSENT
     }
 
-    /** The time that a file gets. */
+    /** The timestamp to set on a file. */
     public enum Time {
-        /** The one that it has. */
+        /** Keeps the current timestamp. */
         PRESERVE
     }
 }

@@ -6,45 +6,39 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FileMode;
 import java.util.Optional;
 
-/** The place and rights of a file on the host, shared by {@code copy} and {@code template}. */
+/** The destination and permissions of a file on the host, shared by {@code copy} and {@code template}. */
 public record FileDestinationArguments(
         @Doc(
-                        "The absolute path on the host. The file takes the place of a link there, as"
-                                + " with Ansible. For a `src` of `copy` it may be the folder, with a `/` at"
-                                + " its end.")
+                        "The absolute path on the host. As in Ansible, the file replaces a symbolic link at that path. For `copy` with `src`, it may be a directory, ending with `/`.")
                 @ExampleValue("/etc/app/app.conf")
                 String dest,
-        @Doc("The user that owns it; the task's user where it is left out.") @ExampleValue("root")
+        @Doc("The owner. Default: the task's user.") @ExampleValue("root")
                 Optional<String> owner,
-        @Doc("The group that owns it; the owner's where it is left out.") @ExampleValue("app")
+        @Doc("The group. Default: the owner's primary group.") @ExampleValue("app")
                 Optional<String> group,
-        @Doc("The permission bits. A file that exists keeps its own where they are left out.")
+        @Doc("The permission bits. If omitted, an existing file keeps its mode.")
                 @ExampleValue("\"0640\"")
                 Optional<FileMode> mode,
         @Doc(
-                        "A command that checks the new file before it takes its place; `%s` stands for"
-                                + " the file. The file is not put in place when the status is not 0.")
+                        "A command that validates the new file before it is moved into place; `%s` is its path. On a nonzero exit status the file is not installed.")
                 @ExampleValue("/usr/sbin/appd --check %s")
                 Optional<String> validate,
         @Doc(
-                        "Whether a file that is there gets this content and these rights too. With"
-                                + " `false` it stays as it is, whatever it holds.")
+                        "Whether to update the content and permissions of an existing file. With `false`, an existing file is left unchanged.")
                 @DefaultValue("true")
                 boolean force) {
 
     public FileDestinationArguments {
         new FileOwnership(owner, group, mode);
         if (HostPath.of("dest", dest).isRoot()) {
-            throw new IllegalArgumentException("`dest` names a file, and `/` is a folder");
+            throw new IllegalArgumentException("`dest` must be a file, but `/` is a directory");
         }
         var _ = FilePlacement.validation(validate);
     }
 
-    /**
-     * The same for the file itself, where {@code dest} may be the folder that it goes into.
-     *
-     * @param name the file's name; empty where it has none but that in {@code dest}
-     */
+    /** Returns these arguments with the file name appended if {@code dest} is a directory.
+ *
+ * @param name the source file's name, if there is one */
     FileDestinationArguments named(Optional<String> name) {
         return new FileDestinationArguments(named(dest, name), owner, group, mode, validate, force);
     }
@@ -52,8 +46,7 @@ public record FileDestinationArguments(
     static String named(String dest, Optional<String> name) {
         if (dest.endsWith("/") && name.isEmpty()) {
             throw new IllegalArgumentException(
-                    "`dest` names the file itself, not the folder that it goes into: it must not"
-                            + " end with `/`");
+                    "`dest` must be the file itself, not its directory: it must not end with `/`");
         }
         return dest.endsWith("/") ? dest + name.get() : dest;
     }

@@ -3,23 +3,22 @@ package dev.rappel.modules.file;
 import dev.rappel.engine.module.Effect;
 import java.util.Set;
 
-/** The effect of an act on files, folders and links. */
+/** The effect of an act on files, directories and links. */
 sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLink {
-    /** An effect that only tasks about files ask for. */
+    /** An effect that only the file modules use. */
     sealed interface OnPath extends FileEffect {}
 
-    /** A new folder; those above it that were missing have the same rights. */
+    /** A directory was created. Missing parents were created with the same permissions. */
     record FolderMade(HostPath path, PathEntry.Owned rights) implements OnPath {}
 
-    /** A file that the host itself has got from somewhere. */
+    /** The host downloaded or copied a file itself. */
     record Written(HostPath path, PathEntry.Plain file) implements OnPath {}
 
-    /**
-     * Things of an archive, of which only the names are known.
-     *
-     * @param folder without links on the way
-     * @param names of what is new or another one; all that is in a folder among them is new too
-     */
+    /** An archive was extracted; only the entry names are known.
+ *
+ * @param folder the canonical path of the destination
+ *
+ * @param names the new or changed entries; the contents of a listed directory are new too */
     record Unpacked(HostPath folder, Set<String> names) implements OnPath {
         /** Whether this path comes from the archive. */
         boolean brings(HostPath path) {
@@ -36,15 +35,13 @@ sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLin
 
     record RightsSet(HostPath path, PathEntry.Owned rights) implements OnPath {}
 
-    /**
-     * Rights of all that is in a folder.
-     *
-     * @param owner in chown's form, or empty
-     */
+    /** Permissions were set recursively in a directory.
+ *
+ * @param owner in chown's format, or empty */
     record RightsSetWithin(HostPath folder, String owner) implements OnPath {}
 
     record Removed(HostPath path) implements OnPath {}
 
-    /** A file that was put in place and proved elsewhere. */
+    /** A file was validated at a temporary path and then moved into place. */
     record Moved(HostPath from, HostPath to) implements OnPath {}
 }

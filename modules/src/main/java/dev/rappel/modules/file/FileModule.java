@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Creates, changes or removes a file, folder or link. */
+/** Creates, changes or removes a file, directory or link. */
 public final class FileModule implements Module<FileArguments, PathState> {
     @Override
     public ModuleSpec<FileArguments> spec() {
@@ -31,17 +31,17 @@ public final class FileModule implements Module<FileArguments, PathState> {
     @Override
     public ObservationMethod<PathState> observe(ModuleCall<FileArguments> call) {
         FileArguments args = call.args();
-        PathQuery question =
+        PathQuery query =
                 new PathQuery(
                         path(call),
                         follows(args),
                         Optional.empty(),
                         args.rights(),
                         args.recurse() || args.kind() == FileArguments.State.ABSENT);
-        return new ObservationMethod.Scripted<>(question.script(), question::read);
+        return new ObservationMethod.Scripted<>(query.script(), query::read);
     }
 
-    /** Whether a link at the path itself is looked through. */
+    /** Whether a symbolic link at the path itself is followed. */
     private static boolean follows(FileArguments args) {
         return switch (args.kind()) {
             case FILE, TOUCH, DIRECTORY -> args.follow();

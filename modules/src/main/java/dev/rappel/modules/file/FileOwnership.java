@@ -9,29 +9,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The wanted owner, group and mode, as far as a task gives them. */
+/** The owner, group and mode that a task requests; each is optional. */
 record FileOwnership(
-        @Doc("The user that owns it; where it is left out, one that is there keeps its owner.")
+        @Doc("The owner. If omitted, an existing file keeps its owner.")
                 @ExampleValue("root")
                 Optional<String> owner,
         @Doc(
-                        "The group that owns it; where it is left out, one that is there keeps its group, and a new one gets the primary group of `owner`.")
+                        "The group. If omitted, an existing file keeps its group, and a new one gets the primary group of `owner`.")
                 @ExampleValue("app")
                 Optional<String> group,
-        @Doc("The permission bits; where they are left out, one that is there keeps its own.")
+        @Doc("The permission bits. If omitted, an existing file keeps its mode.")
                 @ExampleValue("\"0640\"")
                 Optional<FileMode> mode) {
-    /** No wish: any owner, group and mode will do. */
+    /** Accepts any owner, group and mode. */
     static final FileOwnership ANY =
             new FileOwnership(Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** Names that useradd takes and directories bring; no colon, no blank at the ends. */
+    /** Names from useradd or a directory service: no colon and no leading whitespace. */
     private static final Pattern NAME = Pattern.compile("[^:\\s/-][^:\\n\\r/\\x00]{0,254}");
 
-    /** The bits that let a program run as its owner, or its group. */
+    /** The setuid and setgid bits. */
     private static final int SET_ID = 06000;
 
-    private static final long HIGHEST = 4_294_967_294L;
+    private static final long MAX_ID = 4_294_967_294L;
 
     FileOwnership {
         owner.ifPresent(o -> check("owner", o));
@@ -41,35 +41,35 @@ record FileOwnership(
     private static void check(String argument, String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "`" + argument + "` is one name or number; `" + name + "` is not");
+                    "`" + argument + "` must be a single name or ID, not `" + name + "`");
         }
         if (name.chars().allMatch(c -> c >= '0' && c <= '9')
-                && (name.length() > 10 || Long.parseLong(name) > HIGHEST)) {
+                && (name.length() > 10 || Long.parseLong(name) > MAX_ID)) {
             throw new IllegalArgumentException(
-                    "`" + argument + "` is a number from 0 to " + HIGHEST + ", or a name");
+                    "`" + argument + "` must be an ID from 0 to " + MAX_ID + ", or a name");
         }
     }
 
-    /** The reason why they cannot be given here; empty where they can. */
+    /** Returns a blocker if the requested owner or group does not exist on the host. */
     Optional<Obstacle> obstacle(PathState state) {
         if (state.owner().filter(o -> o.uid() < 0).isPresent()) {
             return Optional.of(
                     new Obstacle(
                             "there is no user `" + owner.orElse("") + "` on the host",
-                            "make the user first, or correct `owner`",
+                            "create the user first, or correct `owner`",
                             Change.Lifted.BY_PROGRAMS));
         }
         if (state.group().filter(g -> g.gid() < 0).isPresent()) {
             return Optional.of(
                     new Obstacle(
                             "there is no group `" + group.orElse("") + "` on the host",
-                            "make the group first, or correct `group`",
+                            "create the group first, or correct `group`",
                             Change.Lifted.BY_PROGRAMS));
         }
         return Optional.empty();
     }
 
-    /** The rights for an existing path. */
+    /** Returns the permissions that an existing path should have. */
     PathEntry.Owned on(PathEntry.Owned present, PathState state) {
         PathEntry.Owned wanted = present;
         if (state.owner().isPresent() && state.owner().get().uid() != present.uid()) {
@@ -81,14 +81,14 @@ record FileOwnership(
         if (mode.isPresent()) {
             return wanted.mode(mode.get().bits());
         }
-        // As chown does it: a program that ran as one user must not run as another unasked.
-        boolean program = state.at() instanceof PathEntry.Plain && !wanted.equals(present);
-        return program ? wanted.mode(wanted.mode() & ~SET_ID) : wanted;
+        // Like chown, clear setuid and setgid, so that the binary does not silently run as the new owner.
+        boolean clearsSetId = state.at() instanceof PathEntry.Plain && !wanted.equals(present);
+        return clearsSetId ? wanted.mode(wanted.mode() & ~SET_ID) : wanted;
     }
 
-    /** The rights for a new path: the owner's own group where no group is named. */
-    PathEntry.Owned fresh(PathState state, int usual) {
-        PathEntry.Owned own = state.own(usual);
+    /** Returns the permissions for a new path. The group defaults to the owner's primary group. */
+    PathEntry.Owned fresh(PathState state, int defaultMode) {
+        PathEntry.Owned own = state.own(defaultMode);
         if (state.owner().isPresent()) {
             PathState.Account account = state.owner().get();
             own = own.owner(account.uid(), account.user()).group(account.gid(), account.group());
@@ -96,19 +96,19 @@ record FileOwnership(
         return on(own, state);
     }
 
-    /** The differences in words; empty where there are none. */
+    /** Describes each difference in mode, owner and group. */
     static List<String> differences(PathEntry.Owned before, PathEntry.Owned after) {
-        List<String> words = new ArrayList<>();
+        List<String> differences = new ArrayList<>();
         if (before.mode() != after.mode()) {
-            words.add(FileMode.octal(before.mode()) + " → " + FileMode.octal(after.mode()));
+            differences.add(FileMode.octal(before.mode()) + " → " + FileMode.octal(after.mode()));
         }
         if (before.uid() != after.uid()) {
-            words.add("owner " + before.user() + " → " + after.user());
+            differences.add("owner " + before.user() + " → " + after.user());
         }
         if (before.gid() != after.gid()) {
-            words.add("group " + before.group() + " → " + after.group());
+            differences.add("group " + before.group() + " → " + after.group());
         }
-        return words;
+        return differences;
     }
 
     /** The mode, owner and group of a new file, as a plan shows them. */
@@ -123,39 +123,39 @@ record FileOwnership(
                 + (owned.group().isEmpty() ? Long.toString(owned.gid()) : owned.group());
     }
 
-    /** The obstacle of a path that earlier tasks lead elsewhere, or fill with what nobody knows. */
+    /** Returns the blocker for a path whose state cannot be predicted, because earlier tasks redirect it or write unknown content. */
     static Obstacle unseen(HostPath path) {
         return new Obstacle(
-                "earlier tasks decide what is at " + path.text(),
+                "earlier tasks determine what is at " + path.text(),
                 "run those first",
                 Change.Lifted.BY_ACTS);
     }
 
-    /** The reason why the task's user may not make, replace or remove a path. */
+    /** Explains why the task's user cannot create, replace or remove a path. */
     static Obstacle unwritable(HostPath path, PathState state) {
         if (state.above().immutable().isPresent()) {
             return immutable(state.above().immutable().get());
         }
         if (state.above().mounted()) {
             return new Obstacle(
-                    "something is mounted at " + path.text() + ": nothing can take its place",
-                    "write to what `findmnt " + path.text() + "` shows, or unmount it",
+                    "a file system is mounted at " + path.text() + ", so it cannot be replaced",
+                    "write to the source that `findmnt " + path.text() + "` shows, or unmount it",
                     Change.Lifted.BY_PROGRAMS);
         }
-        String folder = state.above().path().text();
-        // Root may write wherever the file system lets anybody.
+        String directory = state.above().path().text();
+        // For root, only a read-only file system prevents writing.
         if (state.me().isRoot()) {
             return new Obstacle(
-                    folder + " is on a file system that is mounted read-only",
-                    "see `findmnt -T " + folder + "` on the host",
+                    directory + " is on a file system that is mounted read-only",
+                    "see `findmnt -T " + directory + "` on the host",
                     Change.Lifted.BY_PROGRAMS);
         }
         String owner = state.at().rights().map(PathEntry.Owned::user).orElse("");
         return new Obstacle(
                 state.above().mayWrite()
                         ? "in %s only `%s` may replace or remove %s, not `%s`"
-                                .formatted(folder, owner, path.text(), state.me().user())
-                        : "`" + state.me().user() + "` may not write to " + folder,
+                                .formatted(directory, owner, path.text(), state.me().user())
+                        : "`" + state.me().user() + "` may not write to " + directory,
                 "add `become: true` to the task",
                 Change.Lifted.NEVER);
     }
@@ -163,11 +163,11 @@ record FileOwnership(
     private static Obstacle immutable(HostPath path) {
         return new Obstacle(
                 path.text() + " is immutable: not even root may change it",
-                "if it may be changed all the same: `chattr -i " + path.text() + "` on the host",
+                "to allow the change, run `chattr -i " + path.text() + "` on the host",
                 Change.Lifted.BY_PROGRAMS);
     }
 
-    /** The reason why a path's rights cannot be changed by this user; empty where they can. */
+    /** Returns a blocker if the task's user may not change the path's permissions. */
     static Optional<Obstacle> forbidden(
             HostPath path, PathEntry.Owned before, PathEntry.Owned after, PathState state) {
         if (before.equals(after)) {
@@ -181,18 +181,17 @@ record FileOwnership(
                     new Obstacle(
                             "`"
                                     + state.me().user()
-                                    + "` may not change the rights of "
+                                    + "` may not change the permissions of "
                                     + path.text()
-                                    + ", which is `"
-                                    + before.user()
-                                    + "`'s",
+                                    + ", which is owned by `"
+                                    + before.user() + "`",
                             "add `become: true` to the task",
                             Change.Lifted.NEVER));
         }
         return Optional.empty();
     }
 
-    /** The reason why something cannot be done. */
+    /** The reason why a change is blocked, and its remedy. */
     record Obstacle(String why, String help, Change.Lifted lifted) {
         <S> Change.Blocked<S> blocked() {
             return new Change.Blocked<>(why, help, lifted);

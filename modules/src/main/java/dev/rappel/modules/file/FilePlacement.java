@@ -16,24 +16,22 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/**
- * A file that must stand at a path with some content: what {@code copy} and {@code template} have
- * in common.
+/** The desired content and permissions of a file; the logic shared by {@code copy} and {@code template}.
  *
- * @param validate the words of a command that checks the new file, {@code %s} standing for it
- * @param force whether it takes the place of a file that is there
- */
+ * @param validate a command that validates the new file, with {@code %s} for its path
+ *
+ * @param force whether to replace an existing file */
 record FilePlacement(
         HostPath dest,
         NewContent content,
         FileOwnership rights,
         Optional<List<String>> validate,
         boolean force) {
-    private static final int USUAL_MODE = 0644;
+    private static final int DEFAULT_MODE = 0644;
     private static final String NEW_FILE = "%s";
 
-    /** The mark of a key in a file; such a file is not shown, marked as secret or not. */
-    private static final String KEY = "PRIVATE KEY-----";
+    /** Identifies a private key. A file containing one is never shown, even if it is not marked secret. */
+    private static final String PRIVATE_KEY_MARKER = "PRIVATE KEY-----";
 
     PathQuery question() {
         return new PathQuery(
@@ -47,7 +45,7 @@ record FilePlacement(
     }
 
     Change<PathState> diff(PathState state) {
-        if (stays(state)) {
+        if (keepsExisting(state)) {
             return new Change.None<>();
         }
         Optional<FileOwnership.Obstacle> obstacle = obstacle(state);
@@ -58,7 +56,7 @@ record FilePlacement(
         boolean same = isWanted(state.at());
         List<String> words = new ArrayList<>();
         if (!same) {
-            words.add(contentWords(state.at(), withInheritedGroup(state, after)));
+            words.add(describeContent(state.at(), withInheritedGroup(state, after)));
         }
         if (state.at() instanceof PathEntry.Plain plain) {
             words.addAll(FileOwnership.differences(plain.owned(), after));
@@ -71,7 +69,7 @@ record FilePlacement(
                 return forbidden.get().blocked();
             }
         }
-        PathEntry.Plain promised =
+        PathEntry.Plain expected =
                 new PathEntry.Plain(
                         after, content.size(), Optional.of(content.sha256()), Optional.empty());
         Act act =
@@ -86,15 +84,15 @@ record FilePlacement(
                                 same
                                         ? List.of(PathChangeSteps.rights(dest, after))
                                         : steps(state, after))
-                        .having(effects(same, promised))
+                        .having(effects(same, expected))
                         .detailing(details(state.at(), after));
         return new Change.Some<>(
                 List.of(state.placed(act)),
-                state.at(promised),
+                state.at(expected),
                 content.sha256().isEmpty() ? Set.of("sha256") : Set.of());
     }
 
-    /** What is approved besides the difference. A short secret could be guessed from its hash. */
+    /** The details that a saved plan compares besides the diff. Omits the hashes of secret content, because a short secret could be guessed from its hash. */
     private Map<String, String> details(PathEntry before, PathEntry.Owned after) {
         Map<String, String> details = new HashMap<>();
         boolean hashed = !isSecret(before) && !isWanted(before);
@@ -111,7 +109,7 @@ record FilePlacement(
         return details;
     }
 
-    private boolean stays(PathState state) {
+    private boolean keepsExisting(PathState state) {
         return !force
                 && state.place().isPresent()
                 && (state.at() instanceof PathEntry.Plain || state.at() instanceof PathEntry.Link);
@@ -126,13 +124,13 @@ record FilePlacement(
             return Optional.of(
                     above.isFolder()
                             ? new FileOwnership.Obstacle(
-                                    "there is no folder " + dest.parent().text(),
-                                    "make it first: `file: {path: "
+                                    "there is no directory " + dest.parent().text(),
+                                    "create it first: `file: {path: "
                                             + dest.parent().text()
                                             + ", state: directory}`",
                                     Change.Lifted.BY_PROGRAMS)
                             : new FileOwnership.Obstacle(
-                                    above.path().text() + " is not a folder",
+                                    above.path().text() + " is not a directory",
                                     "correct `dest`",
                                     Change.Lifted.BY_PROGRAMS));
         }
@@ -141,7 +139,7 @@ record FilePlacement(
                     new FileOwnership.Obstacle(
                             dest.text() + " is " + state.at().noun(),
                             state.at() instanceof PathEntry.Folder
-                                    ? "`dest` names the file itself: write `"
+                                    ? "`dest` must be the file itself: write `"
                                             + dest.in("NAME").text()
                                             + "`"
                                     : "correct `dest`",
@@ -155,37 +153,37 @@ record FilePlacement(
             return Optional.empty();
         }
         return state.mayReplace()
-                ? full(above)
+                ? checkDiskSpace(above)
                 : Optional.of(FileOwnership.unwritable(dest, state));
     }
 
-    /** The old file stays until the new one is whole, so there must be room for all of it. */
-    private Optional<FileOwnership.Obstacle> full(NearestParent above) {
+    /** The old file is kept until the new one is complete, so the full size must be free. */
+    private Optional<FileOwnership.Obstacle> checkDiskSpace(NearestParent above) {
         long size = content.size();
         long free = above.free().orElse(size);
         return free >= size
                 ? Optional.empty()
                 : Optional.of(
                         new FileOwnership.Obstacle(
-                                "%s has room for %s, and %s takes %s"
+                                "%s has %s free, but %s needs %s"
                                         .formatted(
                                                 above.path().text(),
                                                 QuantityText.size(free),
                                                 dest.text(),
                                                 QuantityText.size(size)),
-                                "make room there, and look again",
+                                "free up disk space and try again",
                                 Change.Lifted.BY_PROGRAMS));
     }
 
-    private boolean isWanted(PathEntry thing) {
-        return thing instanceof PathEntry.Plain plain
+    private boolean isWanted(PathEntry entry) {
+        return entry instanceof PathEntry.Plain plain
                 && plain.sha256().filter(content.sha256()::equals).isPresent();
     }
 
-    /** Only root can give a new file to somebody else, so what others replace becomes theirs. */
+    /** Only root can assign a new file to another user, so a file replaced by anyone else becomes theirs. */
     private PathEntry.Owned after(PathState state) {
         if (!(state.at() instanceof PathEntry.Plain plain)) {
-            return rights.fresh(state, USUAL_MODE);
+            return rights.fresh(state, DEFAULT_MODE);
         }
         return isWanted(plain) || state.me().isRoot()
                 ? rights.on(plain.owned(), state)
@@ -207,7 +205,7 @@ record FilePlacement(
                 .orElse(after);
     }
 
-    private String contentWords(PathEntry before, PathEntry.Owned after) {
+    private String describeContent(PathEntry before, PathEntry.Owned after) {
         String size = content.words();
         if (before instanceof PathEntry.Absent) {
             return "new, " + size + ", " + FileOwnership.describe(after);
@@ -236,9 +234,9 @@ record FilePlacement(
 
     private boolean isSecret(PathEntry before) {
         return content.secret()
-                || content.text().filter(t -> t.contains(KEY)).isPresent()
+                || content.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent()
                 || (before instanceof PathEntry.Plain plain
-                        && plain.text().filter(t -> t.contains(KEY)).isPresent());
+                        && plain.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent());
     }
 
     private Optional<Act.Difference> difference(PathEntry before) {
@@ -256,12 +254,12 @@ record FilePlacement(
                         : new Act.Difference(one, other));
     }
 
-    private List<FileEffect> effects(boolean same, PathEntry.Plain promised) {
+    private List<FileEffect> effects(boolean same, PathEntry.Plain expected) {
         if (same) {
-            return List.of(new FileEffect.RightsSet(dest, promised.owned()));
+            return List.of(new FileEffect.RightsSet(dest, expected.owned()));
         }
         if (content.isFetched()) {
-            return List.of(new FileEffect.Written(dest, promised));
+            return List.of(new FileEffect.Written(dest, expected));
         }
         return validate.isEmpty()
                 ? List.of()
@@ -322,7 +320,7 @@ record FilePlacement(
     Value.Fields result(PathState state) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("dest", new Value.Text(dest.text()));
-        // One that was to stay holds something else.
+        // A file that was left unchanged may have different content.
         Optional<PathEntry.Plain> own =
                 state.at() instanceof PathEntry.Plain plain ? Optional.of(plain) : Optional.empty();
         fields.put(
@@ -342,7 +340,7 @@ record FilePlacement(
         return new Value.Fields(fields);
     }
 
-    /** The words of a {@code validate} argument. */
+    /** Splits the {@code validate} command into arguments. */
     static Optional<List<String>> validation(Optional<String> command) {
         return command.map(c -> {
             List<String> words = CommandLineSplitter.split("validate", c);
@@ -350,7 +348,7 @@ record FilePlacement(
                 throw new IllegalArgumentException(
                         "`validate` needs `"
                                 + NEW_FILE
-                                + "` where the new file's path is to stand");
+                                + "` as a placeholder for the new file's path");
             }
             return words;
         });

@@ -9,12 +9,12 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 
-/** A module that puts one file in place: it says what is asked of the host, and what should be. */
+/** The base of modules that install a single file. Subclasses supply the host query and the desired file. */
 abstract class FilePlacementModule<A extends Record> implements Module<A, PathState> {
-    /** The question for what stands at the path. */
+    /** Returns the query for the current state of the path. */
     abstract PathQuery question(ModuleCall<A> call);
 
-    /** The file as it should be; its content may follow from what is there. */
+    /** Returns the desired file, whose content may depend on the current state. */
     abstract FilePlacement placement(PathState state, ModuleCall<A> call);
 
     @Override

@@ -12,7 +12,7 @@ public final class FileSpecs {
             new DeclaredOutput("dest", ValueType.Simple.TEXT, "The path on the host.");
     private static final DeclaredOutput SHA256 =
             new DeclaredOutput(
-                    "sha256", ValueType.Simple.TEXT, "The hash of the content, in hexadecimal.");
+                    "sha256", ValueType.Simple.TEXT, "The SHA-256 of the content, in hexadecimal.");
     private static final DeclaredOutput SIZE =
             new DeclaredOutput("size", ValueType.Simple.WHOLE, "The size in bytes.");
     private static final DeclaredOutput OWNER =
@@ -22,7 +22,7 @@ public final class FileSpecs {
     private static final DeclaredOutput MODE =
             new DeclaredOutput("mode", ValueType.Simple.TEXT, "The permission bits, in octal.");
 
-    /** The fields of a file that was put in place. */
+    /** The result fields of modules that install a file. */
     static final DeclaredOutput[] PLACED = {DEST, SHA256, SIZE, OWNER, GROUP, MODE};
 
     public static final ModuleSpec<CopyArguments> COPY =
@@ -30,12 +30,12 @@ public final class FileSpecs {
                             "copy",
                             CopyArguments.class,
                             """
-                            A file on the host has this content. It is compared by hash, sent only when it \
-                            differs, and takes its place in one step; the file that was there is kept until the \
-                            run is over, so that the change can be undone.\
+                            Copies content to a file on the host. The file is compared by hash, uploaded only \
+                            if it differs, and replaced atomically. The previous file is kept until the run \
+                            ends, so the change can be rolled back.\
                             """,
                             """
-                            - name: The new program
+                            - name: Install the new binary
                               copy:
                                 src: files/appd
                                 dest: /usr/local/bin/appd
@@ -49,8 +49,8 @@ public final class FileSpecs {
                             "template",
                             TemplateArguments.class,
                             """
-                            A file on the host has the content that a Mustache template gives for that host. A \
-                            name in the template that nothing defines is found when the playbook is read.\
+                            Renders a Mustache template for the host and writes it to a file. Undefined \
+                            variables in the template are reported when the playbook is loaded.\
                             """,
                             """
                             - name: Configuration
@@ -67,12 +67,12 @@ public final class FileSpecs {
                             "file",
                             FileArguments.class,
                             """
-                            A file, folder or link is there with these rights, or is not there. Folders that are \
-                            missing above a folder are made with it and get the same rights. The content of \
-                            files is the business of `copy` and `template`.\
+                            Creates or removes a file, directory or link, and sets its permissions. Missing \
+                            parents of a directory are created with the same permissions. Use `copy` or \
+                            `template` to manage a file's content.\
                             """,
                             """
-                            - name: The data folder
+                            - name: Create the data directory
                               file:
                                 path: /srv/app/data
                                 state: directory
@@ -84,7 +84,7 @@ public final class FileSpecs {
                             new DeclaredOutput(
                                     "path", ValueType.Simple.TEXT, "The path on the host."),
                             new DeclaredOutput(
-                                    "state", ValueType.Simple.TEXT, "What is there now."),
+                                    "state", ValueType.Simple.TEXT, "The resulting state of the path."),
                             OWNER,
                             GROUP,
                             MODE);

@@ -11,44 +11,38 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Arguments of {@code get_url}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code get_url}. Names follow Ansible where the meaning is the same. */
 public record GetUrlArguments(
-        @Doc("The address, as the host can reach it: http, https or ftp.")
+        @Doc("The http, https or ftp URL, which must be reachable from the host.")
                 @ExampleValue("https://example.org/app-7.tar.gz")
                 String url,
         @Doc(
-                        "The absolute path of the file on the host. Where it ends with `/`, the last part"
-                                + " of `url` is the file's name there.")
+                        "The absolute path of the file on the host. If it ends with `/`, the last segment of `url` is used as the file name.")
                 @ExampleValue("/opt/app-7.tar.gz")
                 String dest,
         @Doc(
-                        "The hash that the file must have: `sha256:HASH`, or `sha512`, `sha1` and `md5`"
-                                + " likewise. Or `sha256:URL`, a file of hashes: the line `HASH NAME` or `SHA256 (NAME) = HASH` with the"
-                                + " last part of `url` counts, or a hash alone. The user and headers go along"
-                                + " only where it is on the same server. With it a plan can tell whether the file is there"
-                                + " already, and what comes with another one is refused.")
+                        "The expected hash: `sha256:HASH`, or likewise `sha512`, `sha1` or `md5`. `sha256:URL` names a checksum file, which must contain a bare hash or a line `HASH NAME` or `SHA256 (NAME) = HASH` for the last segment of `url`. Credentials and headers are sent to it only if it is on the same server. With a checksum, a plan can detect that the file is already present, and a download that does not match is rejected.")
                 @ExampleValue(
                         "sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824")
                 Optional<String> checksum,
         @Doc(
-                        "Whether a file that is there is fetched again, without a `checksum`. That counts"
-                                + " as a change each time.")
+                        "Whether to download an existing file again when there is no `checksum`. This counts as a change on every run.")
                 @DefaultValue("false")
                 boolean force,
         @FlattenedRecord FileOwnership rights,
-        @Doc("Header fields.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
+        @Doc("HTTP request headers.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
                 Map<String, String> headers,
-        @Doc("The user for the server.") @ExampleValue("deploy") Optional<String> urlUsername,
-        @Doc("The password for the server. It stays out of the host's process list.")
+        @Doc("The user name for authentication.") @ExampleValue("deploy") Optional<String> urlUsername,
+        @Doc("The password for authentication. It does not appear in the host's process list.")
                 @ExampleValue("\"{{password}}\"")
                 Optional<Value.Secret> urlPassword,
-        @Doc("How long the server may keep silent, in seconds.") @DefaultValue("10") int timeout,
-        @Doc("How long all of it may take.") @DefaultValue("1h") @ExampleValue("5m")
+        @Doc("The connect and idle timeout, in seconds.") @DefaultValue("10") int timeout,
+        @Doc("The time limit for the whole download.") @DefaultValue("1h") @ExampleValue("5m")
                 Duration deadline,
-        @Doc("Whether the server's certificate must be valid and hold the address's name.")
+        @Doc("Whether to verify the server's certificate and host name.")
                 @DefaultValue("true")
                 boolean validateCerts,
-        @Doc("Variables for the program that fetches, such as the proxy.")
+        @Doc("Environment variables for curl or wget, such as proxy settings.")
                 @DefaultValue("{}")
                 @ExampleValue("{https_proxy: \"http://proxy:3128\"}")
                 Map<String, String> environment) {
@@ -60,36 +54,34 @@ public record GetUrlArguments(
         var address = URL.matcher(url);
         if (!address.matches()) {
             throw new IllegalArgumentException(
-                    "`url` begins with `http://`, `https://` or `ftp://`, and has no blanks");
+                    "`url` must start with `http://`, `https://` or `ftp://` and contain no spaces");
         }
         if (address.group(2).contains("@")) {
             throw new IllegalArgumentException(
-                    "`url` is shown in plans: give the user and password as `url_username` and"
-                            + " `url_password`");
+                    "`url` is shown in plans: pass credentials in `url_username` and `url_password`");
         }
         if (checksum.isPresent() && checksum.flatMap(DownloadChecksum::parse).isEmpty()) {
             throw new IllegalArgumentException(
-                    "`checksum` is `sha256:` and 64 hexadecimal digits, as `sha256sum` prints them,"
-                            + " or `sha256:` and the address of a file with hashes");
+                    "`checksum` must be `sha256:` followed by 64 hexadecimal digits, as printed by `sha256sum`, or by the URL of a checksum file");
         }
         headers.forEach((name, value) -> {
             if (!name.matches("[A-Za-z0-9!#$%&'*+.^_`|~-]+") || !LINE.matcher(value).matches()) {
-                throw new IllegalArgumentException("`" + name + "` is not a header field");
+                throw new IllegalArgumentException("`" + name + "` is not a valid header");
             }
         });
         if (!LINE.matcher(urlUsername.orElse("") + password(urlPassword)).matches()
                 || urlUsername.filter(u -> u.contains(":")).isPresent()) {
             throw new IllegalArgumentException(
-                    "`url_username` and `url_password` are one line each, and the first has no `:`");
+                    "`url_username` and `url_password` must each be a single line, and `url_username` must not contain `:`");
         }
         if (urlPassword.isPresent() && urlUsername.isEmpty()) {
             throw new IllegalArgumentException("`url_password` needs `url_username`");
         }
         if (timeout < 1 || timeout > 3600) {
-            throw new IllegalArgumentException("`timeout` is 1 to 3600 seconds");
+            throw new IllegalArgumentException("`timeout` must be 1 to 3600 seconds");
         }
         if (!deadline.isPositive()) {
-            throw new IllegalArgumentException("`deadline` must be more than 0");
+            throw new IllegalArgumentException("`deadline` must be greater than 0");
         }
         dest = FileDestinationArguments.named(dest, Optional.of(name(url)));
         var _ =
@@ -116,7 +108,7 @@ public record GetUrlArguments(
         return HostPath.of("dest", dest);
     }
 
-    /** The name that the server has for the file. */
+    /** The file name on the server. */
     String name() {
         return name(url);
     }
@@ -131,7 +123,7 @@ public record GetUrlArguments(
         return checksum.flatMap(DownloadChecksum::parse);
     }
 
-    /** Whether the user and headers may be sent there: only the server of {@code url} gets them. */
+    /** Whether credentials and headers may be sent to this URL, which must be on the same server as {@code url}. */
     boolean trusts(String address) {
         return server(address).equalsIgnoreCase(server(url));
     }
@@ -140,7 +132,7 @@ public record GetUrlArguments(
         return address.replaceFirst("(?<=://)([^/?#]*).*", "$1");
     }
 
-    /** Whether a text is an address without a user or password in it. */
+    /** Whether the string is a URL without embedded credentials. */
     static boolean isAddress(String text) {
         Matcher address = URL.matcher(text);
         return address.matches() && !address.group(2).contains("@");

@@ -25,14 +25,14 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
                             "get_url",
                             GetUrlArguments.class,
                             """
-                            A file on the host has what an address gives. The host fetches it itself, with \
-                            `curl` or `wget`; it takes its place in one step once it is whole, and the file \
-                            that was there is kept until the run is over, so that the change can be undone. \
-                            Without a `checksum` a file that is there stays as it is, unless `force` is given. \
-                            For hosts that reach no server, `copy` sends a file of this machine.\
+                            Downloads a file on the host with `curl` or `wget`, and moves it into place \
+                            atomically once complete. The previous file is kept until the run ends, so the \
+                            change can be rolled back. Without `checksum`, an existing file is left unchanged \
+                            unless `force` is set. For hosts without network access, use `copy` to upload a \
+                            local file.\
                             """,
                             """
-                            - name: The release
+                            - name: Download the release
                               get_url:
                                 url: https://example.org/app-7.tar.gz
                                 dest: /opt/app-7.tar.gz
@@ -46,32 +46,29 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         return SPEC;
     }
 
-    /**
-     * The state of the path.
-     *
-     * @param genuine the SHA-256 of the file that was found there with the right checksum; empty
-     *     where that is another one, or its hash could not be fetched
-     */
+    /** The state of the destination.
+ *
+ * @param genuine the SHA-256 of the existing file if it matches the checksum; empty if it does not, or if the checksum file could not be downloaded */
     record State(PathState path, Optional<String> genuine) {}
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
-        PathQuery question =
+        PathQuery query =
                 new PathQuery(
                         args.path(),
                         false,
                         Optional.of(PathQuery.Wanted.anything(0)),
                         args.rights(),
                         false);
-        // Once the file was fetched, its SHA-256 is known.
+        // After the download, the SHA-256 is known.
         Optional<DownloadChecksum> unknown =
                 args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
         return new ObservationMethod.Scripted<>(
-                unknown.map(sum -> DownloadScripts.check(question.script(), call, sum))
-                        .orElseGet(question::script),
+                unknown.map(sum -> DownloadScripts.check(query.script(), call, sum))
+                        .orElseGet(query::script),
                 reply -> {
-                    PathState state = question.read(reply);
+                    PathState state = query.read(reply);
                     return new State(
                             state,
                             DownloadScripts.isGenuine(reply.out())
@@ -112,7 +109,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         return placement(state, call).result(state.path());
     }
 
-    /** The file with its checksum, else with what was fetched a moment ago, else as it is. */
+    /** Returns the desired file. Its hash comes from the checksum, the download just completed, or the existing file, in that order. */
     private static FilePlacement placement(State state, ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
         boolean stays = args.checksum().isEmpty() && !args.force();

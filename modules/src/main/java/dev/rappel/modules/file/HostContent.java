@@ -3,15 +3,11 @@ package dev.rappel.modules.file;
 import dev.rappel.engine.module.Step;
 import java.util.Optional;
 
-/**
- * Content that another file of the host has.
+/** Content copied from another file on the host.
  *
- * @param source where that is
- * @param dest where it goes
- * @param sha256 empty where earlier tasks decide what it holds
- */
+ * @param sha256 empty if it depends on earlier tasks */
 record HostContent(HostPath source, HostPath dest, String sha256) implements NewContent {
-    /** $1 source, $2 a name for the new file, $3 path, $4 mode, $5 uid:gid or empty. */
+    /** Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty. */
     private static final String COPY =
             """
             rm -f -- "$2"

@@ -8,46 +8,41 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * An absolute path on a host, without a slash at its end, {@code .} or {@code ..}. May hold any
- * other character, blanks and line breaks among them.
- */
+/** An absolute path on a host, without a trailing slash or {@code .} and {@code ..} components. It may contain any other character, including spaces and newlines. */
 record HostPath(String text) {
-    /** Names may have 255 bytes on every usual file system; ours must fit too. */
-    private static final int LONGEST = 230;
+    /** Common file systems limit names to 255 bytes, which must include our suffixes. */
+    private static final int MAX_NAME_BYTES = 230;
 
     private static final Pattern SLASHES = Pattern.compile("/{2,}");
 
     HostPath {
         if (!text.equals("/") && (!text.startsWith("/") || text.endsWith("/"))) {
-            throw new IllegalArgumentException("not a path of a host: " + text);
+            throw new IllegalArgumentException("invalid host path: " + text);
         }
     }
 
-    /**
-     * A path as a user writes it.
-     *
-     * @param argument its name, for the message
-     */
+    /** Validates and normalizes a path from a playbook.
+ *
+ * @param argument the argument's name, for messages */
     static HostPath of(String argument, String written) {
         if (!written.startsWith("/")) {
             throw new IllegalArgumentException(
                     "`"
                             + argument
-                            + "` must be an absolute path, one that begins with `/`"
-                            + (written.startsWith("~") ? ": write the home folder in full" : ""));
+                            + "` must be an absolute path, starting with `/`"
+                            + (written.startsWith("~") ? ": write the home directory in full" : ""));
         }
         if (written.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("`" + argument + "` holds a NUL character");
+            throw new IllegalArgumentException("`" + argument + "` contains a NUL character");
         }
         for (String name : written.split("/", -1)) {
             if (name.equals(".") || name.equals("..")) {
                 throw new IllegalArgumentException(
-                        "`" + argument + "` must be written without `" + name + "`");
+                        "`" + argument + "` must not contain `" + name + "`");
             }
             if (name.getBytes(StandardCharsets.UTF_8).length > 255) {
                 throw new IllegalArgumentException(
-                        "`" + argument + "` has a name of more than 255 bytes in it");
+                        "`" + argument + "` has a path component longer than 255 bytes");
             }
         }
         String plain = SLASHES.matcher(written).replaceAll("/");
@@ -70,17 +65,17 @@ record HostPath(String text) {
         return text.substring(text.lastIndexOf('/') + 1);
     }
 
-    /** The path of something in this folder. */
+    /** Resolves a relative path against this directory. */
     HostPath in(String relative) {
         return new HostPath((isRoot() ? "" : text) + "/" + relative);
     }
 
-    /** The way from this folder to something in it; the other way round of {@link #in}. */
+    /** Returns a path relative to this directory; the inverse of {@link #in}. */
     String nameOf(HostPath within) {
         return within.text.substring(isRoot() ? 1 : text.length() + 1);
     }
 
-    /** The target of a link in this folder, by the names alone. */
+    /** Resolves the target of a link in this directory lexically. */
     HostPath leadsTo(String target) {
         Deque<String> names = new ArrayDeque<>();
         for (String name : (target.startsWith("/") ? target : text + "/" + target).split("/", -1)) {
@@ -93,56 +88,47 @@ record HostPath(String text) {
         return new HostPath("/" + String.join("/", names));
     }
 
-    /** Whether this is the other path or something in it. */
-    boolean isIn(HostPath folder) {
-        return folder.isRoot() || equals(folder) || text.startsWith(folder.text + "/");
+    /** Whether this path equals the given directory or is inside it. */
+    boolean isIn(HostPath directory) {
+        return directory.isRoot() || equals(directory) || text.startsWith(directory.text + "/");
     }
 
-    /** The depth: 0 for the root. */
+    /** The number of path components; 0 for the root. */
     int depth() {
         return isRoot() ? 0 : (int) text.chars().filter(c -> c == '/').count();
     }
 
-    /**
-     * The name of what was here: {@link BackupScripts} keep it away from this folder, below its
-     * path. The same in each run, so that the next change replaces it.
-     */
+    /** The backup name for the previous content, which {@link BackupScripts} stores under the backup directory. It is the same in every run, so the next change replaces it. */
     HostPath before() {
-        return beside(".rappel-before");
+        return sibling(".rappel-before");
     }
 
-    /**
-     * The place for what was removed from here: apart from what was changed, because each of the
-     * two finds its way back in another way.
-     */
+    /** The backup name for a removed path. It differs from {@link #before} because the two are restored differently. */
     HostPath removed() {
-        return beside(".rappel-before.gone");
+        return sibling(".rappel-before.gone");
     }
 
-    /** The name of a copy, or a link, that is about to come here. */
+    /** The temporary name of a copy or link that is about to be renamed to this path. */
     HostPath fresh() {
-        return beside(".rappel-new");
+        return sibling(".rappel-new");
     }
 
-    /**
-     * The place for new content until it is found good: in its folder, from which a program that
-     * checks it may read more. Logrotate, run-parts, sudo and systemd pass over names that end so.
-     */
+    /** The temporary path of new content until it is validated. It is in the same directory, because the validator may read neighboring files. logrotate, run-parts, sudo and systemd ignore names that end in {@code ~}. */
     HostPath unproven() {
-        return beside(".rappel-new~");
+        return sibling(".rappel-new~");
     }
 
-    private HostPath beside(String ending) {
+    private HostPath sibling(String suffix) {
         String name = name();
         String own =
-                name.getBytes(StandardCharsets.UTF_8).length > LONGEST
+                name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES
                         ? Sha256.of(name.getBytes(StandardCharsets.UTF_8)).substring(0, 32)
                         : name;
-        HostPath folder = parent();
-        return new HostPath((folder.isRoot() ? "" : folder.text) + "/." + own + ending);
+        HostPath directory = parent();
+        return new HostPath((directory.isRoot() ? "" : directory.text) + "/." + own + suffix);
     }
 
-    /** The folders that are missing when only {@code existing} is there, the deepest first. */
+    /** Returns the directories from this path up to but excluding {@code existing}, deepest first. */
     List<HostPath> missing(HostPath existing) {
         List<HostPath> missing = new ArrayList<>();
         for (HostPath at = this; !at.equals(existing) && !at.isRoot(); at = at.parent()) {

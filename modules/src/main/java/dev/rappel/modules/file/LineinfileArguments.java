@@ -9,38 +9,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Arguments of {@code lineinfile}; Ansible's names and rules. */
+/** Arguments of {@code lineinfile}, with Ansible's names and semantics. */
 @MutuallyExclusive({"regexp", "search_string"})
 @MutuallyExclusive({"insertafter", "insertbefore"})
 public record LineinfileArguments(
         @FlattenedRecord EditedFileArguments file,
-        @Doc("Whether the line must be in the file, or must not.") @DefaultValue("present")
+        @Doc("Whether the line should be present in the file or absent.") @DefaultValue("present")
                 State state,
-        @Doc("The line, without its end. Not needed with `state: absent` and `regexp`.")
+        @Doc("The line, without a newline. Not required with `state: absent` and `regexp`.")
                 @ExampleValue("PermitRootLogin no")
                 Optional<String> line,
         @Doc(
-                        "A regular expression, as Python writes it. The last line that it matches"
-                                + " becomes `line`; with `state: absent` all that it matches go.")
+                        "A Python regular expression. The last matching line is replaced with `line`; with `state: absent`, all matching lines are removed.")
                 @ExampleValue("^#?PermitRootLogin")
                 Optional<String> regexp,
-        @Doc("The same as `regexp` for a text that the line holds as it stands.")
+        @Doc("Like `regexp`, but matches a literal substring.")
                 @ExampleValue("PermitRootLogin")
                 Optional<String> searchString,
         @Doc(
-                        "Where the line goes when nothing is replaced: after the last line that this"
-                                + " regular expression matches, or at the end of the file.")
+                        "A regular expression. If no line is replaced, `line` is inserted after the last match, or else at the end of the file.")
                 @ExampleValue("^#?Port")
                 Optional<String> insertafter,
-        @Doc("The same for the line before; `BOF` is the beginning of the file.")
+        @Doc("Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
                 @ExampleValue("^Match")
                 Optional<String> insertbefore,
         @Doc(
-                        "Whether `\\1` or `\\g<name>` in `line` stands for a group of `regexp`. Where that"
-                                + " matches nothing, the file stays as it is.")
+                        "Whether `\\1` or `\\g<name>` in `line` refers to a group of `regexp`. If `regexp` matches nothing, the file is left unchanged.")
                 @DefaultValue("false")
                 boolean backrefs,
-        @Doc("Whether the first line that matches counts, not the last one.") @DefaultValue("false")
+        @Doc("Whether to use the first matching line instead of the last.") @DefaultValue("false")
                 boolean firstmatch)
         implements TextEditArguments {
 
@@ -52,7 +49,7 @@ public record LineinfileArguments(
                             : "`state: absent` needs `line`, `regexp` or `search_string`");
         }
         if (line.filter(l -> l.strip().contains("\n")).isPresent()) {
-            throw new IllegalArgumentException("`line` is one line; `blockinfile` takes several");
+            throw new IllegalArgumentException("`line` must be a single line; use `blockinfile` for several");
         }
         if (regexp.or(() -> searchString).filter(String::isEmpty).isPresent()) {
             throw new IllegalArgumentException("an empty `regexp` matches every line");
@@ -95,7 +92,7 @@ public record LineinfileArguments(
             lines.set(at, backrefs ? wanted.orElseThrow().expand(lines.whole(at), own) : own);
         } else if (!backrefs) {
             int place = lines.place(insertafter, insertbefore, firstmatch);
-            // As Ansible has it, so that a line can stand in each section of a file.
+            // As in Ansible, so that the same line can appear in each section of a file.
             int seen = firstmatch && place > 0 ? Math.min(place + 1, lines.count()) : lines.count();
             if (IntStream.range(0, seen).noneMatch(at -> lines.get(at).equals(own))) {
                 lines.insert(place, List.of(own));
@@ -104,7 +101,7 @@ public record LineinfileArguments(
         return lines.toString();
     }
 
-    /** Whether a line must be there. */
+    /** Whether the line should be present. */
     public enum State {
         PRESENT,
         ABSENT

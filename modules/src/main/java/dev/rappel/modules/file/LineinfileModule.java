@@ -9,10 +9,9 @@ public final class LineinfileModule extends EditModule<LineinfileArguments> {
                             "lineinfile",
                             LineinfileArguments.class,
                             """
-                            A line is in a file on the host, or is not. The plan shows the difference of the \
-                            text, and the file that was there is kept until the run is over, so that the \
-                            change can be undone. For several lines use `blockinfile`, for most of a file \
-                            `template`.\
+                            Adds, replaces or removes a line in a file. The plan shows a diff. The previous \
+                            file is kept until the run ends, so the change can be rolled back. Use \
+                            `blockinfile` for several lines, and `template` for most of a file.\
                             """,
                             """
                             - name: Root logs in with a key only

@@ -12,18 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a script that only reads on this machine. */
+/** Runs a read-only script on the local machine. */
 final class LocalShell {
     private LocalShell() {}
 
-    /** Its output and its errors come together. */
+    /** Runs the script with stderr merged into stdout. */
     static ScriptResult run(Script script) throws Failure, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", script.text(), "sh"));
-        script.parameters().forEach(word -> words.add(((Value.Scalar) word).written()));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", script.text(), "sh"));
+        script.parameters().forEach(word -> command.add(((Value.Scalar) word).written()));
         try {
             Path out = Files.createTempFile("rappel", ".out");
             ProcessBuilder builder =
-                    new ProcessBuilder(words)
+                    new ProcessBuilder(command)
                             .redirectInput(Path.of("/dev/null").toFile())
                             .redirectErrorStream(true)
                             .redirectOutput(out.toFile());
@@ -31,9 +31,9 @@ final class LocalShell {
             Process process = builder.start();
             try {
                 if (!process.waitFor(script.deadline().toMillis(), TimeUnit.MILLISECONDS)) {
-                    throw Failure.of(Failure.Kind.FAILED, "a script on this machine was ended")
-                            .why("it did not end within " + script.deadline().toSeconds() + " s")
-                            .help("give the task a longer `deadline`");
+                    throw Failure.of(Failure.Kind.FAILED, "a local script was killed")
+                            .why("it did not finish within " + script.deadline().toSeconds() + " s")
+                            .help("increase the task's `deadline`");
                 }
                 return new ScriptResult(
                         process.exitValue(), Files.readString(out, StandardCharsets.UTF_8), "");
@@ -43,7 +43,7 @@ final class LocalShell {
                 Files.delete(out);
             }
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot run a script on this machine").cause(e);
+            throw Failure.of(Failure.Kind.FAILED, "cannot run a local script").cause(e);
         }
     }
 }

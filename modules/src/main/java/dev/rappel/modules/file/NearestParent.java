@@ -3,18 +3,21 @@ package dev.rappel.modules.file;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * The nearest thing above a path that exists, and what the task's user may do there.
+/** The nearest existing ancestor of a path, and what the task's user may do in it.
  *
- * @param isFolder whether anything can be made in it
- * @param mayWrite whether the user may make and rename things in it
- * @param onlyOwn whether the user may rename and remove only their own things in it, as in /tmp
- * @param immutable what {@code chattr +i} keeps even root from changing: the path itself, or this
- * @param mounted whether something is mounted at the path itself, so that nothing can take its
- *     place
- * @param free the bytes that the user may still fill there; empty where that was not asked for
- * @param inheritedGroup the group that new files get, if the directory is setgid
- */
+ * @param isFolder whether it is a directory
+ *
+ * @param mayWrite whether the user may create and rename entries in it
+ *
+ * @param onlyOwn whether it is sticky, like /tmp, so that users may rename and remove only their own entries
+ *
+ * @param immutable the path itself or this ancestor, if made immutable with {@code chattr +i}
+ *
+ * @param mounted whether the path itself is a mount point, which cannot be replaced
+ *
+ * @param free the bytes available to the user; empty if not queried
+ *
+ * @param inheritedGroup the group that new files get, if the directory is setgid */
 record NearestParent(
         HostPath path,
         boolean isFolder,
@@ -27,7 +30,7 @@ record NearestParent(
 
     private static final int SETGID = 02000;
 
-    /** The same file system, and a folder that is made before it is needed. */
+    /** Returns the state for a directory on the same file system that an earlier act will create. */
     NearestParent folder(HostPath folder, boolean writable) {
         boolean same = folder.equals(path);
         return new NearestParent(

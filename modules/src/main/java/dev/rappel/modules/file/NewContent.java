@@ -3,33 +3,32 @@ package dev.rappel.modules.file;
 import dev.rappel.engine.module.Step;
 import java.util.Optional;
 
-/** The wanted content of a file. */
+/** The desired content of a file. */
 interface NewContent {
-    /** The SHA-256 in hexadecimal; an empty text where nobody can know it before it is there. */
+    /** The SHA-256 in hexadecimal; an empty string if it is not known in advance. */
     String sha256();
 
-    /** The size in bytes; below 0 where nobody can know it before it is there. */
+    /** The size in bytes; negative if it is not known in advance. */
     long size();
 
-    /** Whether nobody may see it. */
+    /** Whether the content must not be shown. */
     boolean secret();
 
-    /** Whether the host itself gets it, first under the path's unproven name. */
+    /** Whether the host obtains the content itself, staging it at a temporary path first. */
     default boolean isFetched() {
         return false;
     }
 
-    /** The content as text; empty where it is none or long, or comes from elsewhere. */
+    /** The content as text; empty if it is binary, too long, or not available locally. */
     Optional<String> text();
 
-    /** Its size, or where it comes from, in few words. */
+    /** A short description: the size or the source. */
     String words();
 
-    /**
-     * Puts it in place in one step.
-     *
-     * @param ids the owner in chown's form; empty for the task's user
-     * @param differs whether the path was just seen to hold something else
-     */
+    /** Returns the step that installs the content atomically.
+ *
+ * @param ids the owner in chown's format; empty for the task's user
+ *
+ * @param differs whether the path is already known to have different content */
     Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs);
 }

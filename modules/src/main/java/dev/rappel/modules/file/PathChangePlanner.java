@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The changes of {@code file} to a path, and their rollback. */
+/** Plans the changes that {@code file} makes to a path, and their rollback. */
 record PathChangePlanner(HostPath path, FileArguments args) {
-    private static final int USUAL_MODE = 0755;
+    private static final int DEFAULT_MODE = 0755;
 
-    /** More than this is not remembered one by one. */
-    private static final int MOST_WITHIN = 2000;
+    /** The maximum number of entries whose permissions are recorded for rollback. */
+    private static final int MAX_RECORDED_ENTRIES = 2000;
 
     Change<PathState> diff(PathState state) {
         if (state.place().isEmpty()) {
@@ -35,7 +35,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                     state.at() instanceof PathEntry.Absent ? empty().diff(state) : file(state);
             case DIRECTORY -> folder(state);
             case LINK -> link(state, args.src().orElse(""));
-            case ABSENT -> throw new IllegalStateException("seen to above");
+            case ABSENT -> throw new IllegalStateException("handled above");
         };
     }
 
@@ -48,7 +48,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         if (!state.within().isEmpty()) {
             return new Change.Blocked<>(
-                    "`%s` may not remove what is in %s"
+                    "`%s` may not remove the contents of %s"
                             .formatted(state.me().user(), state.within().getFirst().path()),
                     "add `become: true` to the task");
         }
@@ -63,7 +63,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         return some(act, state.at(new PathEntry.Absent()));
     }
 
-    /** What is at a path, for the details of an act. */
+    /** Summarizes an entry for the details of an act. */
     private static String summary(PathEntry entry) {
         return switch (entry) {
             case PathEntry.Absent _ -> "absent";
@@ -74,20 +74,20 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         };
     }
 
-    private static Change<PathState> some(Act act, PathState promised) {
-        return new Change.Some<>(List.of(promised.placed(act)), promised, Set.of());
+    private static Change<PathState> some(Act act, PathState expected) {
+        return new Change.Some<>(List.of(expected.placed(act)), expected, Set.of());
     }
 
     private Change<PathState> wrongKind(PathState state) {
         return new Change.Blocked<>(
                 path.text() + " is " + state.at().noun(),
-                "remove it first, with a task of its own: `file: {path: "
+                "remove it in an earlier task: `file: {path: "
                         + path.text()
                         + ", state: absent}`",
                 Change.Lifted.BY_PROGRAMS);
     }
 
-    /** The file that is made where there is none. */
+    /** The empty file that {@code state: touch} creates. */
     private FilePlacement empty() {
         return new FilePlacement(
                 path,
@@ -102,21 +102,21 @@ record PathChangePlanner(HostPath path, FileArguments args) {
             case PathEntry.Absent _ ->
                     new Change.Blocked<>(
                             "there is no file " + path.text(),
-                            "make it with `copy` or `template`; `file` only sets its rights",
+                            "create it with `copy` or `template`; `file` only sets its permissions",
                             Change.Lifted.BY_PROGRAMS);
-            case PathEntry.Folder folder when mayBeFolder() -> rights(state, folder.owned());
+            case PathEntry.Folder folder when allowsDirectory() -> rights(state, folder.owned());
             case PathEntry.Folder _, PathEntry.Link _ ->
                     new Change.Blocked<>(
                             path.text() + " is " + state.at().noun(),
-                            "say `state: directory` or `state: link`",
+                            "use `state: directory` or `state: link`",
                             Change.Lifted.BY_PROGRAMS);
             case PathEntry.Plain plain -> rights(state, plain.owned());
             case PathEntry.Other other -> rights(state, other.owned());
         };
     }
 
-    /** Whether the task is about the rights of whatever is there. */
-    private boolean mayBeFolder() {
+    /** Whether the task sets permissions regardless of the entry's type. */
+    private boolean allowsDirectory() {
         return args.state().isEmpty() || args.kind() == FileArguments.State.TOUCH;
     }
 
@@ -125,19 +125,19 @@ record PathChangePlanner(HostPath path, FileArguments args) {
             case PathEntry.Absent _ -> {
                 if (!state.above().isFolder()) {
                     yield new Change.Blocked<>(
-                            state.above().path().text() + " is not a folder",
+                            state.above().path().text() + " is not a directory",
                             "correct `path`",
                             Change.Lifted.BY_PROGRAMS);
                 }
                 if (!state.mayReplace()) {
                     yield FileOwnership.unwritable(path, state).blocked();
                 }
-                PathEntry.Owned owned = args.rights().fresh(state, USUAL_MODE);
+                PathEntry.Owned owned = args.rights().fresh(state, DEFAULT_MODE);
                 Act act =
                         Act.quiet(
                                         Act.Kind.CREATE,
                                         path.text(),
-                                        "new folder, " + FileOwnership.describe(owned),
+                                        "new directory, " + FileOwnership.describe(owned),
                                         PathChangeSteps.folder(path, owned))
                                 .having(List.of(new FileEffect.FolderMade(path, owned)));
                 yield some(act, state.at(new PathEntry.Folder(owned)));
@@ -149,7 +149,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
 
     private Change<PathState> link(PathState state, String target) {
         PathEntry.Owned owned = args.rights().fresh(state, 0777);
-        String words =
+        String description =
                 switch (state.at()) {
                     case PathEntry.Absent _ -> "link → " + target;
                     case PathEntry.Link(var _, String now) ->
@@ -157,11 +157,11 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                     case PathEntry.Plain _ when args.force() -> "a file → a link to " + target;
                     case PathEntry.Plain _, PathEntry.Folder _, PathEntry.Other _ -> "no";
                 };
-        if (words.equals("no")) {
+        if (description.equals("no")) {
             return state.at() instanceof PathEntry.Plain
                     ? new Change.Blocked<>(
                             path.text() + " is a file",
-                            "say `force: true` where the link is to take its place",
+                            "set `force: true` to replace it with the link",
                             Change.Lifted.BY_PROGRAMS)
                     : wrongKind(state);
         }
@@ -169,35 +169,35 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (state.at() instanceof PathEntry.Plain) {
             steps.add(PathChangeSteps.aside(path));
         }
-        List<String> said = new ArrayList<>();
-        if (!words.isEmpty()) {
+        List<String> descriptions = new ArrayList<>();
+        if (!description.isEmpty()) {
             if (!state.hasFolder()) {
                 return new Change.Blocked<>(
-                        "there is no folder " + path.parent().text(),
-                        "make it first",
+                        "there is no directory " + path.parent().text(),
+                        "create it first",
                         Change.Lifted.BY_PROGRAMS);
             }
             if (!state.mayReplace()) {
                 return FileOwnership.unwritable(path, state).blocked();
             }
-            said.add(words);
+            descriptions.add(description);
             steps.add(PathChangeSteps.link(path, target));
         }
-        // A link that is made anew is mine; its mode means nothing.
+        // A recreated link belongs to the task's user; its mode is irrelevant.
         PathEntry.Owned now =
-                state.at() instanceof PathEntry.Link link && words.isEmpty()
+                state.at() instanceof PathEntry.Link link && description.isEmpty()
                         ? link.owned()
                         : state.own(0777);
         PathEntry.Owned then =
-                words.isEmpty() ? args.rights().on(now, state).mode(now.mode()) : owned;
+                description.isEmpty() ? args.rights().on(now, state).mode(now.mode()) : owned;
         boolean chown = now.uid() != then.uid() || now.gid() != then.gid();
-        if (words.isEmpty()) {
-            said.addAll(FileOwnership.differences(now, then));
+        if (description.isEmpty()) {
+            descriptions.addAll(FileOwnership.differences(now, then));
         } else if (chown || !(state.at() instanceof PathEntry.Link)) {
-            said.add(FileOwnership.names(then));
+            descriptions.add(FileOwnership.names(then));
         }
         // Whether a new link inherits a setgid directory's group depends on where it is staged.
-        if (chown || (!words.isEmpty() && state.above().inheritedGroup().isPresent())) {
+        if (chown || (!description.isEmpty() && state.above().inheritedGroup().isPresent())) {
             Optional<FileOwnership.Obstacle> forbidden =
                     FileOwnership.forbidden(path, now, then, state);
             if (forbidden.isPresent()) {
@@ -210,9 +210,9 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         Act.Kind kind = state.at() instanceof PathEntry.Absent ? Act.Kind.CREATE : Act.Kind.CHANGE;
         return some(
-                Act.quiet(kind, path.text(), String.join(", ", said), steps.toArray(Step[]::new))
+                Act.quiet(kind, path.text(), String.join(", ", descriptions), steps.toArray(Step[]::new))
                         .having(
-                                words.isEmpty()
+                                description.isEmpty()
                                         ? List.of()
                                         : List.of(new PlannedLink(path.text(), target)))
                         .detailing(
@@ -229,12 +229,12 @@ record PathChangePlanner(HostPath path, FileArguments args) {
     private Change<PathState> rights(PathState state, PathEntry.Owned now) {
         if (state.withinLater()) {
             return new Change.Blocked<>(
-                    "earlier tasks may put things into " + path.text(),
+                    "earlier tasks may add files to " + path.text(),
                     "run those first",
                     Change.Lifted.BY_ACTS);
         }
         PathEntry.Owned then = args.rights().on(now, state);
-        List<String> said = FileOwnership.differences(now, then);
+        List<String> descriptions = FileOwnership.differences(now, then);
         Optional<FileOwnership.Obstacle> forbidden =
                 FileOwnership.forbidden(path, now, then, state);
         if (forbidden.isPresent()) {
@@ -242,16 +242,16 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         List<Step> steps = new ArrayList<>();
         List<FileEffect> effects = new ArrayList<>();
-        if (!said.isEmpty()) {
+        if (!descriptions.isEmpty()) {
             steps.add(PathChangeSteps.rights(path, then));
             effects.add(new FileEffect.RightsSet(path, then));
         }
         if (!state.within().isEmpty()) {
-            int many = state.within().size();
-            said.add(
+            int count = state.within().size();
+            descriptions.add(
                     (state.withinCut() ? "more than " : "")
-                            + many
-                            + (many == 1 ? " thing" : " things")
+                            + count
+                            + (count == 1 ? " entry" : " entries")
                             + " in it");
             steps.add(
                     PathChangeSteps.within(
@@ -267,7 +267,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 Act.quiet(
                                 Act.Kind.CHANGE,
                                 path.text(),
-                                String.join(", ", said) + elsewhere(state),
+                                String.join(", ", descriptions) + describeLinkTarget(state),
                                 steps.toArray(Step[]::new))
                         .having(effects)
                         .detailing(
@@ -281,11 +281,11 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 state.at(state.at().with(then)).settled());
     }
 
-    /** The target whose rights change, if a link leads there. */
-    private String elsewhere(PathState state) {
+    /** Names the link target whose permissions change, if the path is a link. */
+    private String describeLinkTarget(PathState state) {
         return state.place()
                 .filter(place -> !place.equals(path))
-                .map(place -> ", of " + place.text() + ", where it leads")
+                .map(place -> ", on the link's target " + place.text())
                 .orElse("");
     }
 
@@ -298,17 +298,17 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         if (args.kind() == FileArguments.State.TOUCH && before.at() instanceof PathEntry.Absent) {
             return empty().undo(before);
         }
-        boolean more = before.withinCut() || before.within().size() > MOST_WITHIN;
+        boolean more = before.withinCut() || before.within().size() > MAX_RECORDED_ENTRIES;
         if (args.kind() != FileArguments.State.ABSENT && more) {
             return new Undo.Impossible(
-                    "the rights of more than "
-                            + MOST_WITHIN
-                            + " things in "
+                    "the permissions of more than "
+                            + MAX_RECORDED_ENTRIES
+                            + " entries in "
                             + path.text()
-                            + " are not remembered one by one");
+                            + " are not recorded for rollback");
         }
         return new Undo.Steps(
-                back(before),
+                rollbackSteps(before),
                 List.of(),
                 args.kind() == FileArguments.State.ABSENT || isReplacedByLink(before)
                         ? List.of(PathChangeSteps.forget(path))
@@ -331,7 +331,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 : List.of(gone);
     }
 
-    private List<Step> back(PathState before) {
+    private List<Step> rollbackSteps(PathState before) {
         return switch (args.kind()) {
             case ABSENT -> List.of(PathChangeSteps.asideBack(path));
             case LINK -> linkBack(before, args.src().orElse(""));

@@ -11,23 +11,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The steps that change what stands at a path, and those that put it back. Each is harmless when it
- * is done a second time.
- */
+/** The steps that change a path and the steps that restore it. All are idempotent. */
 final class PathChangeSteps {
     private PathChangeSteps() {}
 
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /** The limit for a folder with millions of files. */
-    private static final Duration MILLIONS = Duration.ofHours(2);
+    /** The timeout for a directory with millions of files. */
+    private static final Duration RECURSIVE_DEADLINE = Duration.ofHours(2);
 
-    /**
-     * $1 path, $2 mode, $3 uid:gid, also for the folders above it that are missing. The deepest is
-     * seen to first: as long as those above are closed, nobody can look in or put something else in
-     * its place.
-     */
+    /** Creates a directory and its missing parents. $1 path, $2 mode, $3 uid:gid. Permissions are set on the deepest directory first: while its parents are still private, no other user can read or replace it. */
     static final String FOLDER =
             """
             mode=$2 ids=$3 a=${1%/*}
@@ -41,7 +34,7 @@ final class PathChangeSteps {
             done
             """;
 
-    /** $1 path, $2 mode, $3 uid:gid. chown takes setuid bits away, so the mode comes last. */
+    /** Sets permissions. $1 path, $2 mode, $3 uid:gid. chown clears setuid bits, so chmod runs last. */
     static final String RIGHTS =
             """
             [ -e "$1" ] || exit 0
@@ -49,17 +42,14 @@ final class PathChangeSteps {
             chmod -- "$2" "$1"
             """;
 
-    /** $1 link, $2 uid:gid. */
+    /** Sets the owner of a link. $1 link, $2 uid:gid. */
     static final String LINK_OWNER =
             """
             [ -L "$1" ] || exit 0
             chown -h -- "$2" "$1"
             """;
 
-    /**
-     * $1 folder, $2 mode or empty, $3 owner in chown's form or empty. What is right already is left
-     * alone: chown takes setuid bits away.
-     */
+    /** Sets permissions recursively. $1 directory, $2 mode or empty, $3 owner in chown's format or empty. Skips entries that already match, because chown clears setuid bits. */
     static final String WITHIN =
             """
             folder=$1 mode=$2 owner=$3
@@ -75,7 +65,7 @@ final class PathChangeSteps {
             [ -z "$mode" ] || find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l ! -perm "$mode" -exec chmod -- "$mode" {} +
             """;
 
-    /** uid:gid, mode and path of each thing. */
+    /** Restores permissions. Takes uid:gid, mode and path for each entry. */
     static final String WITHIN_BACK =
             """
             while [ $# -ge 3 ]; do
@@ -86,10 +76,7 @@ final class PathChangeSteps {
             done
             """;
 
-    /**
-     * $1 link, $2 what it points to, $3 a name beside it, to make it under elsewhere: nobody shall
-     * find two of them.
-     */
+    /** Creates or replaces a link. $1 link, $2 target, $3 temporary name. The link is staged outside its directory, so that readers never see two links. */
     static final String LINK =
             BackupScripts.FOLDER
                     + """
@@ -102,9 +89,7 @@ final class PathChangeSteps {
                     exit $rc
                     """;
 
-    /**
-     * The same as a way back, $4 what the link was made to point to: who turned it since, knows.
-     */
+    /** Like {@link #LINK}, for rollback. $4 is the target that the change set; a link that has been retargeted since is left alone. */
     private static final String LINK_BACK =
             """
             if [ -e "$1" ] && [ ! -L "$1" ]; then exit 0; fi
@@ -112,7 +97,7 @@ final class PathChangeSteps {
             """
                     + LINK;
 
-    /** The words of a command that only looks at the new file. */
+    /** Runs the read-only validation command given as parameters. */
     static final String VALIDATE =
             HostLocale.SCRIPT
                     + """
@@ -123,10 +108,7 @@ final class PathChangeSteps {
                     exit $rc
                     """;
 
-    /**
-     * $1 the new file, $2 path. SELinux knows files by their paths, and the new one had another one
-     * until now.
-     */
+    /** Moves a file into place. $1 temporary file, $2 destination. Fixes the SELinux label, which depends on the path. */
     static final String MOVE =
             """
             selinux=
@@ -137,19 +119,19 @@ final class PathChangeSteps {
             [ -z "$selinux" ] || restorecon -- "$2" 2>/dev/null || :
             """;
 
-    /** $1 a new file that was not found good, or not yet; with the settings to fetch it by. */
+    /** Removes the unvalidated temporary file $1 and its wget config. */
     static final String UNPROVEN_GONE =
             """
             rm -f -- "$1" "$1.rc"
             """;
 
-    /** $1 link, $2 what it points to. */
+    /** Removes the link $1 if it points to $2. */
     static final String LINK_GONE =
             """
             if [ -L "$1" ] && [ "$(readlink -- "$1")" = "$2" ]; then rm -f -- "$1"; fi
             """;
 
-    /** Folders, the deepest first. One that something was put into stays. */
+    /** Removes the given directories, deepest first. Stops at one that is not empty. */
     static final String FOLDERS_GONE =
             """
             for d in "$@"; do
@@ -168,7 +150,7 @@ final class PathChangeSteps {
 
     /** The step that runs {@link #WITHIN}. */
     static Step within(HostPath path, String mode, String owner) {
-        return run(MILLIONS, WITHIN, path.text(), mode, owner);
+        return run(RECURSIVE_DEADLINE, WITHIN, path.text(), mode, owner);
     }
 
     static Step folder(HostPath path, PathEntry.Owned owned) {
@@ -188,9 +170,9 @@ final class PathChangeSteps {
     }
 
     static Step withinBack(List<PathState.Within> within) {
-        List<String> words = new ArrayList<>();
-        within.forEach(w -> words.addAll(List.of(w.ids(), w.mode(), w.path())));
-        return run(MILLIONS, WITHIN_BACK, words.toArray(String[]::new));
+        List<String> parameters = new ArrayList<>();
+        within.forEach(w -> parameters.addAll(List.of(w.ids(), w.mode(), w.path())));
+        return run(RECURSIVE_DEADLINE, WITHIN_BACK, parameters.toArray(String[]::new));
     }
 
     static Step keep(HostPath path) {
@@ -205,12 +187,11 @@ final class PathChangeSteps {
         return run(BackupScripts.ASIDE_BACK, path.text(), path.removed().text());
     }
 
-    /**
-     * Brings back a file.
-     *
-     * @param sha256 of what it held
-     * @param written the SHA-256 of what the change put in its place
-     */
+    /** Returns the step that restores a file from its backup.
+ *
+ * @param sha256 the hash of the previous content
+ *
+ * @param written the hash of the content that the change wrote */
     static Step plainBack(HostPath path, String sha256, PathEntry.Owned owned, String written) {
         return run(
                 BackupScripts.PLAIN_BACK,
@@ -226,17 +207,17 @@ final class PathChangeSteps {
         return run(BackupScripts.FILE_GONE, path.text(), path.before().text(), written);
     }
 
-    /** Brings back a link that a file took the place of. */
+    /** Returns the step that restores a link that was replaced by a file. */
     static Step linkForFile(HostPath path, String target, String written) {
         return run(BackupScripts.LINK_FOR_FILE, path.text(), path.before().text(), written, target);
     }
 
-    /** Nobody goes back any more: what was kept of a path is not needed. */
+    /** Returns the step that deletes a path's backups once rollback is no longer possible. */
     static Step forget(HostPath path) {
         return run(BackupScripts.FORGET, path.before().text(), path.removed().text());
     }
 
-    /** Five digits: with four, GNU's chmod leaves a folder its set-group-ID bit. */
+    /** Formats a mode with five digits: with four, GNU chmod preserves a directory's setgid bit. */
     static String octal(PathEntry.Owned owned) {
         return octal(owned.mode());
     }

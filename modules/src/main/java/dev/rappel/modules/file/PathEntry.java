@@ -2,21 +2,20 @@ package dev.rappel.modules.file;
 
 import java.util.Optional;
 
-/** The present entry at a path. */
+/** The file system entry at a path. */
 sealed interface PathEntry {
-    /** Nothing. */
+    /** The path does not exist. */
     record Absent() implements PathEntry {}
 
-    /**
-     * A plain file.
-     *
-     * @param sha256 empty where nobody asked for it
-     * @param text what it holds; only where that is text, not long, and not what is wanted
-     */
+    /** A regular file.
+ *
+ * @param sha256 empty if not queried
+ *
+ * @param text the content, only if it is text, within the size limit, and differs from the desired content */
     record Plain(Owned owned, long size, Optional<String> sha256, Optional<String> text)
             implements PathEntry {}
 
-    /** A folder. */
+    /** A directory. */
     record Folder(Owned owned) implements PathEntry {}
 
     /** A symbolic link. */
@@ -25,13 +24,13 @@ sealed interface PathEntry {
     /** A device, a socket or a pipe. */
     record Other(Owned owned) implements PathEntry {}
 
-    /**
-     * The owner, group and mode of an entry.
-     *
-     * @param user the owner's name; the number where the host has no name for it
-     * @param group the group's name; the number where the host has no name for it
-     * @param mode twelve bits
-     */
+    /** The owner, group and mode of an entry.
+ *
+ * @param user the owner's name, or the UID if it has no name on the host
+ *
+ * @param group the group's name, or the GID if it has no name on the host
+ *
+ * @param mode the twelve permission bits */
     record Owned(long uid, long gid, String user, String group, int mode) {
         Owned mode(int bits) {
             return new Owned(uid, gid, user, group, bits);
@@ -45,33 +44,30 @@ sealed interface PathEntry {
             return new Owned(uid, newGid, user, newGroup, mode);
         }
 
-        /**
-         * Whether they let a user make things in this folder, as far as can be told from here: who
-         * is in its group only the host knows, so what the group may is taken to hold.
-         */
+        /** Whether these directory permissions let the user create entries. Group membership is not known here, so the group's permissions are assumed to apply. */
         boolean letsWrite(PathState.Account user) {
             int needed = uid == user.uid() ? 0300 : (mode & 0030) == 0030 ? 0030 : 0003;
             return user.isRoot() || (mode & needed) == needed;
         }
 
-        /** The owner as {@code chown} takes it. */
+        /** The owner in {@code chown}'s format. */
         String ids() {
             return uid + ":" + gid;
         }
     }
 
-    /** The kind of entry, in a word. */
+    /** Describes the type of entry for messages. */
     default String noun() {
         return switch (this) {
             case Absent _ -> "nothing";
             case Plain _ -> "a file";
-            case Folder _ -> "a folder";
+            case Folder _ -> "a directory";
             case Link(Owned _, String target) -> "a link to " + target;
-            case Other _ -> "neither a file, a folder nor a link";
+            case Other _ -> "a special file";
         };
     }
 
-    /** The rights; empty where there is nothing. */
+    /** The owner, group and mode; empty if the path does not exist. */
     default Optional<Owned> rights() {
         return switch (this) {
             case Absent _ -> Optional.empty();
@@ -82,7 +78,7 @@ sealed interface PathEntry {
         };
     }
 
-    /** The same with other rights. */
+    /** Returns a copy with different permissions. */
     default PathEntry with(Owned rights) {
         return switch (this) {
             case Absent absent -> absent;

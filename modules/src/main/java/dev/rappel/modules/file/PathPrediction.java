@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Predicts the state of a path once planned acts have been done. */
+/** Predicts the state of a path after the planned acts have run. */
 final class PathPrediction {
     private final HostPath written;
     private final boolean follow;
@@ -27,10 +27,11 @@ final class PathPrediction {
         this.state = state;
     }
 
-    /**
-     * @param written the path as the task has it; all is compared without the links on the way
-     * @param follow whether a link at the path itself is looked through
-     */
+    /** Replays earlier acts on the observed state.
+ *
+ * @param written the path as given in the task; comparisons use canonical paths
+ *
+ * @param follow whether a symbolic link at the path itself is followed */
     static PathState of(PathState observed, HostPath written, boolean follow, List<Act> earlier) {
         PathPrediction replay = new PathPrediction(written, follow, observed);
         for (Act act : earlier) {
@@ -42,10 +43,7 @@ final class PathPrediction {
         return replay.state;
     }
 
-    /**
-     * Whether acts may put things into a folder, or give those in it other rights. Of a command or
-     * a service nobody knows where it writes.
-     */
+    /** Whether the acts may add entries to a directory or change their permissions. Commands and services are assumed to write anywhere. */
     static boolean mayFill(HostPath folder, List<Act> earlier) {
         return earlier.stream()
                 .filter(act -> act.kind().changes() && act.kind() != Act.Kind.REMOVE)
@@ -87,7 +85,7 @@ final class PathPrediction {
                     state = state.above(path.parent(), true);
                 }
             }
-            case REMOVE -> gone(subject, subject);
+            case REMOVE -> applyRemoval(subject, subject);
             case CHANGE, INTERRUPT, CHECK, ASK -> {}
         }
     }
@@ -112,19 +110,19 @@ final class PathPrediction {
                     state = state.at(state.at().with(rights));
                 }
                 if (place.equals(state.above().path())) {
-                    opened(rights.letsWrite(state.me()));
+                    markWritable(rights.letsWrite(state.me()));
                     state = state.above(state.above().with(rights));
                 }
             }
             case FileEffect.RightsSetWithin(HostPath folder, String owner) -> {
                 String me = Long.toString(state.me().uid());
-                opened(
+                markWritable(
                         state.above().path().isIn(place(act, folder.text()))
                                 && owner.split(":", -1)[0].equals(me));
             }
             case PlannedLink(String link, String target) ->
                     link(new HostPath(link), place(act, link), target);
-            case FileEffect.Removed(HostPath gone) -> gone(gone, place(act, gone.text()));
+            case FileEffect.Removed(HostPath gone) -> applyRemoval(gone, place(act, gone.text()));
             case FileEffect.Moved(HostPath from, HostPath to) -> {
                 PathEntry fresh = waiting.get(from.text());
                 if (fresh != null && place(act, to.text()).equals(path)) {
@@ -134,15 +132,12 @@ final class PathPrediction {
         }
     }
 
-    /** The place of a step's path without links, known from the subject of its act. */
+    /** Returns the canonical form of a step's path, taken from its act. */
     private static HostPath place(Act act, String path) {
         return new HostPath(path.equals(act.subject()) ? act.place() : path);
     }
 
-    /**
-     * The path as it is while nothing leads away from a place on the way to it; empty where that is
-     * not on the way.
-     */
+    /** Returns this path with the link at {@code subject} unresolved; empty if the path does not pass through it. */
     private Optional<HostPath> by(HostPath subject, HostPath place) {
         if (path.isIn(place)) {
             return Optional.of(path);
@@ -161,12 +156,12 @@ final class PathPrediction {
         } else {
             by.map(p -> target + p.text().substring(link.text().length()))
                     .map(link.parent()::leadsTo)
-                    .ifPresent(this::led);
+                    .ifPresent(this::redirectTo);
         }
     }
 
-    /** The host was not asked what is there: only of what the plan itself makes all is known. */
-    private void led(HostPath there) {
+    /** Redirects the prediction to a link's target. The target was not observed, so its state is known only if the plan itself creates it. */
+    private void redirectTo(HostPath there) {
         boolean made =
                 done.stream()
                         .filter(act -> act.kind() == Act.Kind.CREATE)
@@ -198,7 +193,7 @@ final class PathPrediction {
         }
     }
 
-    /** The folders above it that are missing come with it, and get the same rights. */
+    /** Applies the creation of a directory, including missing parents with the same permissions. */
     private void folder(HostPath folder, PathEntry.Owned rights) {
         if (folder.isIn(path) && state.at() instanceof PathEntry.Absent) {
             state = state.at(new PathEntry.Folder(rights));
@@ -216,14 +211,14 @@ final class PathPrediction {
         }
     }
 
-    /** An earlier task lets the task's user write there, or does not change that. */
-    private void opened(boolean writable) {
+    /** Marks the parent as writable if an earlier task makes it so. */
+    private void markWritable(boolean writable) {
         if (writable && state.above().isFolder()) {
             state = state.above(state.above().path(), true);
         }
     }
 
-    private void gone(HostPath subject, HostPath what) {
+    private void applyRemoval(HostPath subject, HostPath what) {
         Optional<HostPath> by = by(subject, what);
         if (by.isPresent()) {
             path = by.get();
@@ -234,7 +229,7 @@ final class PathPrediction {
         }
     }
 
-    /** Names are those that the host gave for the numbers, where it gave any. */
+    /** Applies numeric IDs, using the names that the host reported for them where available. */
     private PathEntry.Owned ids(PathEntry.Owned own, String ids) {
         int colon = ids.indexOf(':');
         if (colon < 0 || !ids.chars().allMatch(c -> c == ':' || (c >= '0' && c <= '9'))) {

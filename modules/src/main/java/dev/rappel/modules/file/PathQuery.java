@@ -17,16 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Asks a host what stands at a path, in one script.
+/** Queries the state of a path on a host with a single script.
  *
- * @param follow whether a link that leads somewhere is looked through
- * @param wanted what the file should hold; empty where that does not matter. A link that leads
- *     somewhere then stays, and it is the file there that would be replaced
- * @param rights whose it should be, so that the host can say who that is
- * @param recurse whether what is in the folder counts: it should have these rights too, or go with
- *     the folder where no link is followed
- */
+ * @param follow whether to follow a symbolic link whose target exists
+ *
+ * @param wanted the desired content; empty if content is irrelevant. With {@code follow}, the link is kept and its target is the file to replace
+ *
+ * @param rights the desired ownership, so that the host can resolve the names to IDs
+ *
+ * @param recurse whether to inspect the directory's contents: for their permissions with {@code follow}, and otherwise for whether they can be removed */
 record PathQuery(
         HostPath path,
         boolean follow,
@@ -34,23 +33,19 @@ record PathQuery(
         FileOwnership rights,
         boolean recurse) {
 
-    /** Longer texts are not compared line by line: nobody reads that, and it has to travel. */
+    /** Larger files get no line diff: it would be too long to read and costly to transfer. */
     static final int TEXT_LIMIT = 256 * 1024;
 
-    /** The size below which nobody needs to be told that there is no room. */
+    /** Free disk space is checked only for files of at least this size. */
     private static final int LARGE = 1_000_000;
 
-    /** The limit for a text that is to be edited, and so must be seen whole. */
+    /** The size limit for a file to be edited, which must be transferred in full. */
     static final int EDIT_LIMIT = 1024 * 1024;
 
     private static final int WITHIN_LIMIT = 300_000;
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /**
-     * Free text travels as base64, so that no byte of it can be taken for ours. Each program that
-     * is started costs a millisecond or two on every host and for every task, so there are few; and
-     * all is said at once, since each thing printed by itself is a packet of its own.
-     */
+    /** Arbitrary text is base64-encoded so that it cannot be confused with the protocol. The script starts few processes, because each costs 1 to 2 ms per host and task, and prints its output in one write, because each write is a separate packet. */
     private static final String TEXT =
             HostFileDigest.SCRIPT
                     + """
@@ -178,21 +173,21 @@ record PathQuery(
                     printf '%s\\n' "${said}end"
                     """;
 
-    /**
-     * The wanted content of a file.
-     *
-     * @param sha256 a file that has it already needs not be shown
-     * @param size for which there must be room
-     * @param textLimit the most bytes of present text that are worth sending
-     */
+    /** The desired content of a file.
+ *
+ * @param sha256 if the file already has this hash, its text is not transferred
+ *
+ * @param size the disk space required
+ *
+ * @param textLimit the maximum size in bytes of existing text to transfer */
     record Wanted(String sha256, long size, int textLimit) {
 
-        /** Any content: the host tells its SHA-256, and its text where that is not longer. */
+        /** Matches no content: the host returns the SHA-256, and the text if it is within the limit. */
         static Wanted anything(int textLimit) {
             return new Wanted("unknown", 0, textLimit);
         }
 
-        /** Any content: the host tells its SHA-256 where this user may read it. */
+        /** Matches no content: the host returns the SHA-256 if the user can read the file. */
         static Wanted readable() {
             return new Wanted("readable", 0, 0);
         }
@@ -218,31 +213,30 @@ record PathQuery(
         return new Value.Text(text);
     }
 
-    /** Reads the script's answer. */
+    /** Parses the script's output. */
     PathState read(ScriptResult reply) throws Failure {
-        Map<String, String> said = new HashMap<>();
+        Map<String, String> output = new HashMap<>();
         reply.out()
                 .lines()
                 .forEach(line -> {
-                    int blank = line.indexOf(' ');
-                    said.put(
-                            blank < 0 ? line : line.substring(0, blank),
-                            blank < 0 ? "" : line.substring(blank + 1));
+                    int space = line.indexOf(' ');
+                    output.put(
+                            space < 0 ? line : line.substring(0, space),
+                            space < 0 ? "" : line.substring(space + 1));
                 });
-        if (said.containsKey("denied")) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot look at " + path.text())
-                    .why(reason(decode(need(said, "denied"))))
+        if (output.containsKey("denied")) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot access " + path.text())
+                    .why(reason(decode(require(output, "denied"))))
                     .help(
-                            "add `become: true` to the task, or name a user that may with"
-                                    + " `become_user`");
+                            "add `become: true` to the task, or set `become_user` to a user with access");
         }
-        if (!reply.ok() || !said.containsKey("end")) {
-            throw odd(reply);
+        if (!reply.ok() || !output.containsKey("end")) {
+            throw unexpectedOutput(reply);
         }
         try {
-            return state(said);
+            return state(output);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw odd(reply).cause(e);
+            throw unexpectedOutput(reply).cause(e);
         }
     }
 
@@ -251,31 +245,31 @@ record PathQuery(
         return colon < 0 ? error : error.substring(colon + 2).strip();
     }
 
-    private Failure odd(ScriptResult reply) {
+    private Failure unexpectedOutput(ScriptResult reply) {
         List<String> lines = new ArrayList<>(reply.err().lines().toList());
         reply.out().lines().filter(l -> !l.startsWith("text ")).forEach(lines::add);
-        return Failure.of(Failure.Kind.FAILED, "cannot look at " + path.text())
-                .why("the host's answer cannot be understood (status " + reply.status() + ")")
+        return Failure.of(Failure.Kind.FAILED, "cannot inspect " + path.text())
+                .why("unexpected output from the host (status " + reply.status() + ")")
                 .evidence(lines.subList(Math.max(0, lines.size() - 20), lines.size()));
     }
 
-    private PathState state(Map<String, String> said) throws Failure {
-        String[] mine = need(said, "me").split(":", -1);
+    private PathState state(Map<String, String> output) throws Failure {
+        String[] mine = require(output, "me").split(":", -1);
         PathState.Account me =
                 new PathState.Account(
                         Long.parseLong(mine[0]),
                         Long.parseLong(mine[1]),
                         mine[2].isEmpty() ? mine[0] : mine[2],
                         mine[3].isEmpty() ? mine[1] : mine[3]);
-        String[] above = need(said, "above").split(" ", -1);
+        String[] above = require(output, "above").split(" ", -1);
         List<PathState.Within> within = new ArrayList<>();
-        String inside = said.containsKey("within") ? decode(need(said, "within")) : "";
+        String inside = output.containsKey("within") ? decode(require(output, "within")) : "";
         boolean cut = inside.getBytes(StandardCharsets.UTF_8).length >= WITHIN_LIMIT;
         for (String entry : inside.split("\0", -1)) {
             if (entry.equals("!")) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
-                                "cannot look at all that is in " + path.text())
+                                "cannot list all contents of " + path.text())
                         .help("add `become: true` to the task");
             }
             String[] parts = entry.split(":", 4);
@@ -285,27 +279,27 @@ record PathQuery(
         }
         return new PathState(
                 Optional.of(
-                        said.containsKey("place")
-                                ? new HostPath(decode(need(said, "place")))
+                        output.containsKey("place")
+                                ? new HostPath(decode(require(output, "place")))
                                 : path),
-                thing(said),
+                entry(output),
                 new NearestParent(
                         new HostPath(decode(above[2])),
                         above[0].equals("folder"),
                         !above[1].equals("no"),
                         above[1].equals("own"),
-                        Optional.ofNullable(said.get("immutable"))
+                        Optional.ofNullable(output.get("immutable"))
                                 .map(i -> new HostPath(decode(i))),
-                        said.containsKey("mounted"),
-                        said.containsKey("free")
-                                ? OptionalLong.of(Long.parseLong(need(said, "free")))
+                        output.containsKey("mounted"),
+                        output.containsKey("free")
+                                ? OptionalLong.of(Long.parseLong(require(output, "free")))
                                 : OptionalLong.empty(),
-                        Optional.ofNullable(said.get("setgid")).map(PathQuery::group)),
+                        Optional.ofNullable(output.get("setgid")).map(PathQuery::group)),
                 me,
-                owner(need(said, "owner")),
+                owner(require(output, "owner")),
                 rights.group()
                         .map(name ->
-                                new PathState.Account(-1, number(need(said, "group")), "", name)),
+                                new PathState.Account(-1, number(require(output, "group")), "", name)),
                 within,
                 cut,
                 false,
@@ -331,8 +325,8 @@ record PathQuery(
         return text.isEmpty() ? -1 : Long.parseLong(text);
     }
 
-    private static PathEntry thing(Map<String, String> said) {
-        String at = need(said, "at");
+    private static PathEntry entry(Map<String, String> output) {
+        String at = require(output, "at");
         if (at.equals("none")) {
             return new PathEntry.Absent();
         }
@@ -350,23 +344,23 @@ record PathQuery(
                     new PathEntry.Plain(
                             owned,
                             Long.parseLong(parts[3]),
-                            Optional.ofNullable(said.get("sha256")),
-                            Optional.ofNullable(said.get("text")).flatMap(PathQuery::text64));
+                            Optional.ofNullable(output.get("sha256")),
+                            Optional.ofNullable(output.get("text")).flatMap(PathQuery::text64));
             case 0040000 -> new PathEntry.Folder(owned);
-            case 0120000 -> new PathEntry.Link(owned, decode(need(said, "target")));
+            case 0120000 -> new PathEntry.Link(owned, decode(require(output, "target")));
             default -> new PathEntry.Other(owned);
         };
     }
 
-    private static String need(Map<String, String> said, String word) {
-        String value = said.get(word);
+    private static String require(Map<String, String> output, String word) {
+        String value = output.get(word);
         if (value == null) {
             throw new IllegalArgumentException("no " + word);
         }
         return value;
     }
 
-    /** A text without odd characters comes as it is, behind a sign that no base64 begins with. */
+    /** Decodes base64. Text without special characters is sent unencoded after {@code =}, which cannot start base64. */
     private static String decode(String base64) {
         if (base64.startsWith("=")) {
             return base64.substring(1);
@@ -374,12 +368,12 @@ record PathQuery(
         return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
     }
 
-    /** Empty for what is not text. */
+    /** Decodes base64 as UTF-8 text; empty for binary content. */
     private static Optional<String> text64(String base64) {
         return text(Base64.getDecoder().decode(base64));
     }
 
-    /** Empty for what is not text. */
+    /** Decodes UTF-8 text; empty for binary content. */
     static Optional<String> text(byte[] bytes) {
         try {
             String text =

@@ -4,22 +4,25 @@ import dev.rappel.engine.module.Act;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The state of a path and its surroundings on a host.
+/** The state of a path and its parent on a host.
  *
- * @param place where the path is without the links on the way to it; empty where earlier tasks of a
- *     plan turn one, or unpack something there, and only then it can be seen
- * @param at what stands there
+ * @param place the canonical path; empty if it is unpredictable because earlier tasks retarget a link or extract an archive there
+ *
+ * @param at the entry at the path
+ *
  * @param me the task's user
- * @param owner the user that is asked for, as the host knows it; empty where none is asked for
- * @param group the group that is asked for
- * @param within what is in the folder and has other rights than it should, or keeps it from being
- *     removed; only where that is asked
- * @param withinCut whether there is more of it than {@code within} holds
- * @param withinLater whether earlier tasks of a plan may put more into it
- * @param source what stands at the path that this one is to be copied from; only where that is on
- *     the host too
- */
+ *
+ * @param owner the requested owner as resolved on the host; empty if none is requested
+ *
+ * @param group the requested group
+ *
+ * @param within the directory's entries that have the wrong permissions or prevent its removal; only for recursive queries
+ *
+ * @param withinCut whether {@code within} is truncated
+ *
+ * @param withinLater whether earlier tasks may add entries to the directory
+ *
+ * @param source the state of the source path, for a copy within the host */
 record PathState(
         Optional<HostPath> place,
         PathEntry at,
@@ -36,33 +39,32 @@ record PathState(
         within = List.copyOf(within);
     }
 
-    /**
-     * A user with the group that is theirs from login, or a group alone.
-     *
-     * @param uid below 0 where the host does not know the user
-     * @param gid below 0 where the host does not know the group
-     */
+    /** A user with their primary group, or a group alone.
+ *
+ * @param uid negative if the user does not exist on the host
+ *
+ * @param gid negative if the group does not exist on the host */
     record Account(long uid, long gid, String user, String group) {
         boolean isRoot() {
             return uid == 0;
         }
     }
 
-    /** Something in a folder. */
+    /** An entry below a directory. */
     record Within(String path, String ids, String mode) {}
 
-    /** Whether something may be made there, in the place of what stands there now. */
+    /** Whether the task's user may create or replace an entry at this path. */
     boolean mayReplace() {
         boolean held = above.onlyOwn() && at.rights().filter(o -> o.uid() != me.uid()).isPresent();
         return above.mayWrite() && !held && above.immutable().isEmpty() && !above.mounted();
     }
 
-    /** Whether the folder is there that it stands in, or would. */
+    /** Whether the path's parent directory exists. */
     boolean hasFolder() {
         return above.isFolder() && place.map(HostPath::parent).equals(Optional.of(above.path()));
     }
 
-    /** An act that is about this path. */
+    /** Returns the act with this path's canonical form as its location. */
     Act placed(Act act) {
         return act.at(place.map(HostPath::text).orElse(act.subject()));
     }
@@ -77,8 +79,8 @@ record PathState(
                 place, other, above, me, owner, group, within, withinCut, withinLater, source);
     }
 
-    PathState above(HostPath folder, boolean writable) {
-        return above(above.folder(folder, writable));
+    PathState above(HostPath directory, boolean writable) {
+        return above(above.folder(directory, writable));
     }
 
     PathState above(NearestParent other) {
@@ -108,7 +110,7 @@ record PathState(
                 Optional.of(other));
     }
 
-    /** A thing's rights where nothing is said about them. */
+    /** Returns the default ownership of a new entry, which is the task's user and primary group. */
     PathEntry.Owned own(int mode) {
         return new PathEntry.Owned(me.uid, me.gid, me.user, me.group, mode);
     }

@@ -1,4 +1,4 @@
 package dev.rappel.modules.file;
 
-/** A link that is new, or leads to another target than before. */
+/** The effect of creating a symbolic link or changing its target. */
 public record PlannedLink(String path, String target) implements FileEffect {}

@@ -5,20 +5,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** A regular expression as Python reads it, which Ansible's users write. */
+/** A regular expression in Python syntax, as used in Ansible playbooks. */
 record PythonPattern(Pattern java) {
-    /** A reference in the text that replaces a match: {@code \1}, {@code \g<name>}, {@code \\}. */
+    /** A backreference or escape in a replacement string: {@code \1}, {@code \g<name>}, {@code \\}. */
     private static final Pattern REFERENCE =
             Pattern.compile("\\\\(?:([1-9][0-9]?)|g<(\\w+)>|([\\\\nt]))");
 
-    /** How often something comes; to Python any other brace is plain text. */
-    private static final Pattern TIMES = Pattern.compile("\\{(?:[0-9]+(?:,[0-9]*)?|(,[0-9]+))}");
+    /** A repetition quantifier. Python treats any other brace as a literal. */
+    private static final Pattern QUANTIFIER = Pattern.compile("\\{(?:[0-9]+(?:,[0-9]*)?|(,[0-9]+))}");
 
-    /**
-     * Reads an expression.
-     *
-     * @param argument its name, for the message
-     */
+    /** Compiles an expression.
+ *
+ * @param argument the argument's name, for messages */
     static PythonPattern of(String argument, String written) {
         try {
             return new PythonPattern(Pattern.compile(translated(written), Pattern.UNIX_LINES));
@@ -29,7 +27,7 @@ record PythonPattern(Pattern java) {
         }
     }
 
-    /** Java nests the sets of characters that Python does not, and names groups otherwise. */
+    /** Translates to Java syntax, which allows nested character classes and names groups differently. */
     private static String translated(String written) {
         StringBuilder java = new StringBuilder();
         int set = -1;
@@ -48,7 +46,7 @@ record PythonPattern(Pattern java) {
                 at += not ? 1 : 0;
                 set = at + 1;
             } else if (c == '{') {
-                Matcher times = TIMES.matcher(written).region(at, written.length());
+                Matcher times = QUANTIFIER.matcher(written).region(at, written.length());
                 boolean plain = !times.lookingAt();
                 java.append(plain ? "\\{" : times.group(1) == null ? "{" : "{0");
             } else if (written.startsWith("(?P<", at) || written.startsWith("(?P=", at)) {
@@ -65,32 +63,30 @@ record PythonPattern(Pattern java) {
         return java.toString();
     }
 
-    /** Java's names of groups have no {@code _}. */
+    /** Java does not allow {@code _} in group names. */
     private static String name(String written) {
         return written.replace("_", "0");
     }
 
-    /** An expression that matches this text as it stands. */
+    /** Returns a pattern that matches this string literally. */
     static PythonPattern literally(String text) {
         return new PythonPattern(Pattern.compile(text, Pattern.LITERAL));
     }
 
-    /** Whether something in the line matches. */
+    /** Whether the pattern matches anywhere in the line. */
     boolean matches(String line) {
         return java.matcher(line).find();
     }
 
-    /** The text with what the groups hold, in a line that matches, in place of the references. */
+    /** Replaces the backreferences in {@code text} with the groups matched in {@code line}. */
     String expand(String line, String text) {
         Matcher match = java.matcher(line);
         return match.find() ? expand(match, text) : text;
     }
 
-    /**
-     * Checks the references in a text.
-     *
-     * @throws IllegalArgumentException for a group that the expression does not have
-     */
+    /** Validates the backreferences in a replacement string.
+ *
+ * @throws IllegalArgumentException if it refers to a group that the pattern does not have */
     void check(String text) {
         Matcher nothing = Pattern.compile(java.pattern() + "|").matcher("");
         var _ = nothing.find();
@@ -104,14 +100,14 @@ record PythonPattern(Pattern java) {
                     String sign = reference.group(3);
                     return Matcher.quoteReplacement(
                             sign == null
-                                    ? held(
+                                    ? groupValue(
                                             match,
                                             reference.group(reference.group(1) == null ? 2 : 1))
                                     : sign.equals("n") ? "\n" : sign.equals("t") ? "\t" : sign);
                 });
     }
 
-    private static String held(Matcher match, String group) {
+    private static String groupValue(Matcher match, String group) {
         try {
             String held =
                     Character.isDigit(group.charAt(0))

@@ -4,24 +4,24 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 
-/** Arguments of {@code stat}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code stat}. Names follow Ansible where the meaning is the same. */
 public record StatArguments(
         @Doc("The absolute path on the host.") @ExampleValue("/srv/app/data") String path,
-        @Doc("Whether a link is looked through; else it is told of the link itself.")
+        @Doc("Whether to follow a symbolic link. Otherwise the result describes the link itself.")
                 @DefaultValue("false")
                 boolean follow,
-        @Doc("Whether the hash of a file's content is wanted; a large one takes its time.")
+        @Doc("Whether to compute the file's checksum, which is slow for large files.")
                 @DefaultValue("true")
                 boolean getChecksum,
-        @Doc("The kind of hash.") @DefaultValue("sha256") Algorithm checksumAlgorithm) {
+        @Doc("The hash algorithm.") @DefaultValue("sha256") Algorithm checksumAlgorithm) {
 
     public StatArguments {
         HostPath.of("path", path);
     }
 
-    /** A kind of hash. */
+    /** A hash algorithm. */
     public enum Algorithm {
-        /** The one that the other modules use. */
+        /** The algorithm that the other modules use. */
         SHA256,
         MD5,
         SHA1,

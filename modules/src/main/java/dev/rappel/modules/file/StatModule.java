@@ -22,9 +22,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** The kind, rights and content of what stands at a path. */
+/** Reports the type, permissions and checksum of a path. */
 public final class StatModule implements ReadOnlyModule<StatArguments, StatModule.State> {
-    /** Fields of the result, of which those of a missing path are not there, as with Ansible. */
+    /** The result fields. As in Ansible, most are omitted for a missing path. */
     private static final SequencedMap<String, ValueType> FIELDS = new LinkedHashMap<>();
 
     static {
@@ -58,14 +58,14 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                             "stat",
                             StatArguments.class,
                             """
-                            Tells what stands at a path on the host, for the conditions of later tasks. It \
-                            changes nothing. Where nothing is there, `stat.exists` is false and the result has \
-                            `path` besides; ask for the other fields after `stat.exists &&`.\
+                            Reports the attributes of a path on the host, for the conditions of later tasks. \
+                            It changes nothing. For a missing path, `stat.exists` is false and the only other \
+                            field is `path`, so guard the others with `stat.exists &&`.\
                             """,
                             """
                             - stat: {path: /srv/app/data}
                               register: data
-                            - name: The first start makes the data folder
+                            - name: Initialize the data directory
                               command: /usr/bin/appctl init
                               when: "!data.stat.exists"
                             """)
@@ -73,18 +73,14 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                             new DeclaredOutput(
                                     "stat",
                                     new ValueType.Fields(FIELDS, false),
-                                    "What is there, by Ansible's names: `"
+                                    "The path's attributes, named as in Ansible: `"
                                             + String.join("`, `", FIELDS.keySet())
-                                            + "`. `checksum` is a SHA-256 unless `checksum_algorithm`"
-                                            + " says otherwise, `mtime` the seconds since 1970."));
+                                            + "`. `checksum` is a SHA-256 unless `checksum_algorithm` is set, and `mtime` is in seconds since the epoch."));
 
     private static final String SOURCE = "source=";
     private static final String SUM = "sum=";
 
-    /**
-     * Follows a {@link PathQuery}: seconds since 1970, what this user may do, which kind of device
-     * or the like it is, where a link leads in the end, and the hash by the program $11, if any.
-     */
+    /** Appended to a {@link PathQuery} script. Prints the mtime, the user's access, the type of a special file, the resolved target of a link, and the hash computed by the command $11, if given. */
     private static final String MORE =
             """
             shift 10
@@ -96,19 +92,18 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
             fi
             """;
 
-    /**
-     * The state of a path.
-     *
-     * @param more the answer to {@link #MORE}, word by word
-     * @param settled whether no earlier task of a plan may change it
-     */
+    /** The state of a path.
+ *
+ * @param more the tokens printed by {@link #MORE}
+ *
+ * @param settled whether no earlier task in the plan can change the path */
     record State(PathState path, List<String> more, boolean settled) {
-        /** The rest of the word that begins so. */
-        Optional<String> word(String begin) {
+        /** Returns the remainder of the token that starts with the prefix. */
+        Optional<String> word(String prefix) {
             return more.stream()
-                    .filter(word -> word.startsWith(begin))
+                    .filter(word -> word.startsWith(prefix))
                     .findFirst()
-                    .map(word -> word.substring(begin.length()));
+                    .map(word -> word.substring(prefix.length()));
         }
     }
 
@@ -120,21 +115,21 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     @Override
     public ObservationMethod<State> observe(ModuleCall<StatArguments> call) {
         StatArguments args = call.args();
-        boolean usual = args.checksumAlgorithm() == StatArguments.Algorithm.SHA256;
-        PathQuery question =
+        boolean isSha256 = args.checksumAlgorithm() == StatArguments.Algorithm.SHA256;
+        PathQuery query =
                 new PathQuery(
                         HostPath.of("path", args.path()),
                         args.follow(),
-                        args.getChecksum() && usual
+                        args.getChecksum() && isSha256
                                 ? Optional.of(PathQuery.Wanted.readable())
                                 : Optional.empty(),
                         FileOwnership.ANY,
                         false);
-        Script script = question.script();
+        Script script = query.script();
         List<Value> parameters = new ArrayList<>(script.parameters());
         parameters.add(
                 new Value.Text(
-                        args.getChecksum() && !usual
+                        args.getChecksum() && !isSha256
                                 ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum"
                                 : ""));
         return new ObservationMethod.Scripted<>(
@@ -142,7 +137,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                         script.text() + MORE, parameters, script.environment(), script.deadline()),
                 reply ->
                         new State(
-                                question.read(reply),
+                                query.read(reply),
                                 reply.out()
                                         .lines()
                                         .filter(line -> line.startsWith("more "))
@@ -165,7 +160,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                         && earlier.stream().noneMatch(StatModule::mayDoAnything));
     }
 
-    /** Whether the effect of an act is unknown, as that of a command, a service or an archive. */
+    /** Whether the act's effect is unknown, as for a command, a service or an archive. */
     private static boolean mayDoAnything(Act act) {
         return act.kind().changes()
                 && act.effects().isEmpty()

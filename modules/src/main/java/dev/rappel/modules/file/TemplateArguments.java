@@ -7,12 +7,11 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import java.util.Optional;
 
-/** Arguments of {@code template}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code template}. Names follow Ansible where the meaning is the same. */
 public record TemplateArguments(
         @InterpretedAs(ArgumentTextKind.TEMPLATE)
                 @Doc(
-                        "A Mustache template on this machine; a relative path counts from the"
-                                + " playbook's folder. Its names are checked when the playbook is read.")
+                        "A local Mustache template; a relative path is resolved against the playbook's directory. Its variables are checked when the playbook is loaded.")
                 @ExampleValue("templates/app.conf.mustache")
                 String src,
         @FlattenedRecord FileDestinationArguments at) {

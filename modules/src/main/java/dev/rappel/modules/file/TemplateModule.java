@@ -4,7 +4,7 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 
-/** Writes a file from a template on the host. */
+/** Renders a template to a file on the host. */
 public final class TemplateModule extends FilePlacementModule<TemplateArguments> {
     @Override
     public ModuleSpec<TemplateArguments> spec() {
@@ -24,7 +24,7 @@ public final class TemplateModule extends FilePlacementModule<TemplateArguments>
     private static FilePlacement placement(ModuleCall<TemplateArguments> call) {
         FileContent file = call.contents().get("src");
         if (file == null) {
-            throw new IllegalArgumentException("a template comes filled in");
+            throw new IllegalArgumentException("the template has not been rendered");
         }
         return call.args().at().of(new UploadedContent(file));
     }

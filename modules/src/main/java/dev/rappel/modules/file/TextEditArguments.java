@@ -2,17 +2,17 @@ package dev.rappel.modules.file;
 
 import java.util.Optional;
 
-/** Arguments that say how the text of one file changes. */
+/** Arguments that describe an edit to a text file. */
 interface TextEditArguments {
     EditedFileArguments file();
 
-    /** Whether something must be in the text; else it must not, and no file is as good. */
+    /** Whether the edit ensures that text is present. If it only removes text, a missing file is acceptable. */
     boolean adds();
 
-    /** The text as it should be; pure. */
+    /** Returns the edited text. Has no side effects. */
     String edit(String text);
 
-    /** The reason why this text cannot be edited; follows the file's name. */
+    /** Returns why the text cannot be edited, as a phrase that follows the file name. */
     default Optional<String> obstacle(String text) {
         return Optional.empty();
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The lines of a text, each with its own end, and where new ones go. */
+/** An editable list of lines that preserves each line's terminator. */
 final class TextLines {
     private final List<String> lines = new ArrayList<>();
     private final String end;
@@ -22,7 +22,7 @@ final class TextLines {
         return lines.size();
     }
 
-    /** A line without its end. */
+    /** Returns a line without its terminator. */
     String get(int at) {
         String line = lines.get(at);
         return line.endsWith("\r\n")
@@ -30,7 +30,7 @@ final class TextLines {
                 : line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
     }
 
-    /** The place of the last line that is this one; below 0 where there is none. */
+    /** Returns the index of the last line equal to this one, or -1. */
     int last(String line) {
         int at = lines.size() - 1;
         while (at >= 0 && !get(at).equals(line)) {
@@ -39,34 +39,31 @@ final class TextLines {
         return at;
     }
 
-    /** A line with its end as {@code \n}, as expressions see it. */
+    /** Returns a line with its terminator normalized to LF, for regex matching. */
     String whole(int at) {
         return get(at) + (lines.get(at).endsWith("\n") ? "\n" : "");
     }
 
-    /** Replaces a line. One that is the same already keeps its end, or its lack of one. */
+    /** Replaces a line. An unchanged line keeps its terminator, or lack of one. */
     void set(int at, String line) {
         if (!get(at).equals(line)) {
             lines.set(at, line + end);
         }
     }
 
-    /** Puts whole lines before the one at this place. */
-    void insert(int at, List<String> fresh) {
-        if (at > 0 && !fresh.isEmpty() && !lines.get(at - 1).endsWith("\n")) {
+    /** Inserts lines before the given index. */
+    void insert(int at, List<String> newLines) {
+        if (at > 0 && !newLines.isEmpty() && !lines.get(at - 1).endsWith("\n")) {
             lines.set(at - 1, lines.get(at - 1) + end);
         }
-        lines.addAll(at, fresh.stream().map(line -> line + end).toList());
+        lines.addAll(at, newLines.stream().map(line -> line + end).toList());
     }
 
     void remove(int from, int to) {
         lines.subList(from, to).clear();
     }
 
-    /**
-     * The place of new lines, by Ansible's rules: after or before the last line that matches, or
-     * the first one; at the end where none does.
-     */
+    /** Returns the insertion index by Ansible's rules: after or before the last match (the first with {@code first}), or the end if nothing matches. */
     int place(Optional<String> after, Optional<String> before, boolean first) {
         String anchor = after.or(() -> before).orElse("EOF");
         if (anchor.equals("BOF") || anchor.equals("EOF")) {

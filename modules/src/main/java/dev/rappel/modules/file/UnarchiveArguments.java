@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Arguments of {@code unarchive}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code unarchive}. Names follow Ansible where the meaning is the same. */
 @MutuallyExclusive(
         value = {"src", "host_src"},
         required = true)
@@ -25,43 +25,40 @@ import java.util.stream.Stream;
 public record UnarchiveArguments(
         @InterpretedAs(ArgumentTextKind.FILE)
                 @Doc(
-                        "An archive on this machine: a tar, compressed as the host's tar knows it, or a"
-                                + " zip by that name.")
+                        "A local archive: a tar with any compression that the host's tar supports, or a zip, recognized by its extension.")
                 @ExampleValue("files/app-7.tar.gz")
                 Optional<String> src,
         @Doc(
-                        "An archive that is on the host already, by its absolute path. Ansible's `src` with"
-                                + " `remote_src: true` means the same.")
+                        "The absolute path of an archive on the host. Equivalent to Ansible's `src` with `remote_src: true`.")
                 @ExampleValue("/opt/app-7.tar.gz")
                 Optional<String> hostSrc,
-        @Doc("The absolute path of the folder to unpack it in, which must be there.")
+        @Doc("The absolute path of the destination directory, which must exist.")
                 @ExampleValue("/opt/app")
                 String dest,
-        @Doc("A path on the host; when something is there, there is nothing to do.")
+        @Doc("A path on the host; if it exists, the task is skipped.")
                 @ExampleValue("/opt/app/bin/appd")
                 Optional<String> creates,
-        @Doc("The user that owns what is unpacked; as the archive has it where it is left out.")
+        @Doc("The owner of the extracted files. Default: as recorded in the archive.")
                 @ExampleValue("app")
                 Optional<String> owner,
-        @Doc("The group that owns what is unpacked; as the archive has it where it is left out.")
+        @Doc("The group of the extracted files. Default: as recorded in the archive.")
                 @ExampleValue("app")
                 Optional<String> group,
         @Doc(
-                        "The permission bits of the files; new folders can be entered by whoever may read"
-                                + " them. As the archive has them where they are left out.")
+                        "The permission bits of the extracted files. New directories also get execute permission wherever they are readable. Default: as recorded in the archive.")
                 @ExampleValue("\"0644\"")
                 Optional<FileMode> mode,
-        @Doc("Entries of the archive that alone are unpacked.")
+        @Doc("If set, only these entries are extracted.")
                 @DefaultValue("[]")
                 @ExampleValue("[app-7/bin]")
                 List<String> include,
-        @Doc("Entries of the archive that are left out.")
+        @Doc("Entries to skip.")
                 @DefaultValue("[]")
                 @ExampleValue("[app-7/doc]")
                 List<String> exclude,
-        @Doc("More options for tar.") @DefaultValue("[]") @ExampleValue("[--strip-components=1]")
+        @Doc("Additional options for tar.") @DefaultValue("[]") @ExampleValue("[--strip-components=1]")
                 List<String> extraOpts,
-        @Doc("How long each look and the unpacking may take.")
+        @Doc("The time limit for each inspection and for the extraction.")
                 @DefaultValue("30m")
                 @ExampleValue("2h")
                 Duration deadline) {
@@ -72,15 +69,14 @@ public record UnarchiveArguments(
         creates.ifPresent(path -> HostPath.of("creates", path));
         if (hostSrc.filter(path -> path.contains("://")).isPresent()) {
             throw new IllegalArgumentException(
-                    "an archive behind an address is fetched first, by a task `get_url: {url: …, dest:"
-                            + " /opt/app.tar.gz}`; `src` is then that path");
+                    "`src` cannot be a URL: download the archive first with `get_url: {url: …, dest: /opt/app.tar.gz}` and use that path");
         }
         hostSrc.ifPresent(path -> HostPath.of("src", path));
         if (isZip(src.or(() -> hostSrc)) && !extraOpts.isEmpty()) {
-            throw new IllegalArgumentException("`extra_opts` are for tar, and this is a zip");
+            throw new IllegalArgumentException("`extra_opts` is only valid for tar archives, and this is a zip");
         }
         if (!deadline.isPositive()) {
-            throw new IllegalArgumentException("`deadline` must be more than 0");
+            throw new IllegalArgumentException("`deadline` must be greater than 0");
         }
     }
 
@@ -97,41 +93,41 @@ public record UnarchiveArguments(
         return HostPath.of("dest", dest);
     }
 
-    /** The name by which people know the archive. */
+    /** The archive's name, for display. */
     String archive() {
         return src.or(() -> hostSrc).orElse("");
     }
 
-    /** Whether what is unpacked gets other rights than the archive says. */
+    /** Whether the task overrides the archive's ownership or modes. */
     boolean changesRights() {
         return owner.isPresent() || group.isPresent() || mode.isPresent();
     }
 
-    /** The words of tar or unzip after the archive's name. */
+    /** The arguments for tar or unzip that follow the archive's name. */
     List<String> choice() {
-        List<String> words = new ArrayList<>(extraOpts);
+        List<String> arguments = new ArrayList<>(extraOpts);
         if (isZip()) {
-            words.addAll(include);
+            arguments.addAll(include);
             if (!exclude.isEmpty()) {
-                words.add("-x");
-                words.addAll(exclude);
+                arguments.add("-x");
+                arguments.addAll(exclude);
             }
         } else {
-            exclude.forEach(entry -> words.add("--exclude=" + entry));
-            words.add("--");
-            words.addAll(include);
+            exclude.forEach(entry -> arguments.add("--exclude=" + entry));
+            arguments.add("--");
+            arguments.addAll(include);
         }
-        return words;
+        return arguments;
     }
 
-    /** A script about the archive, with these parameters. */
+    /** Creates a script with the task's deadline and the given parameters. */
     Script script(String text, List<String> first, List<String> more) {
-        List<Value> words =
+        List<Value> arguments =
                 Stream.concat(first.stream(), more.stream()).<Value>map(Value.Text::new).toList();
-        return new Script(text, words, new LinkedHashMap<>(), deadline);
+        return new Script(text, arguments, new LinkedHashMap<>(), deadline);
     }
 
-    /** Lists the archive at this path. */
+    /** Returns the script that lists the archive at this path. */
     Script listing(String path) {
         return script(
                 isZip() ? ArchiveScripts.LIST_ZIP : ArchiveScripts.LIST_TAR,

@@ -27,20 +27,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Unpacks an archive into a folder. */
+/** Extracts an archive into a directory. */
 public final class UnarchiveModule implements Module<UnarchiveArguments, UnpackedState> {
     public static final ModuleSpec<UnarchiveArguments> SPEC =
             ModuleSpec.of(
                             "unarchive",
                             UnarchiveArguments.class,
                             """
-                            The content of an archive is in a folder on the host. It is compared with what is there, \
-                            and unpacked where a file is missing or is another one. Folders that are there keep \
-                            their rights. Files that are replaced are kept until the run is over, so that the \
-                            change can be undone. An archive with an entry that leaves the folder is refused.\
+                            Extracts an archive into a directory on the host if any of its files is missing or \
+                            differs. Existing directories keep their permissions. Replaced files are kept \
+                            until the run ends, so the change can be rolled back. An archive with an entry \
+                            outside the directory is rejected.\
                             """,
                             """
-                            - name: The release
+                            - name: Extract the release
                               unarchive:
                                 src: files/app-7.tar.gz
                                 dest: /opt/app
@@ -49,24 +49,24 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "dest", ValueType.Simple.TEXT, "The folder on the host."));
+                                    "dest", ValueType.Simple.TEXT, "The destination directory on the host."));
 
     @Override
     public ModuleSpec<UnarchiveArguments> spec() {
         return SPEC;
     }
 
-    /** The archive, where it is one of this machine. */
+    /** The archive, if it is a local file to upload. */
     private static Optional<FileContent.Local> sent(ModuleCall<UnarchiveArguments> call) {
         return Optional.ofNullable(call.contents().get("src")).map(FileContent.Local.class::cast);
     }
 
     @Override
     public ObservationMethod<UnpackedState> observe(ModuleCall<UnarchiveArguments> call) {
-        return new ObservationMethod.Direct<>(host -> look(host, call));
+        return new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
 
-    private static UnpackedState look(HostAccess host, ModuleCall<UnarchiveArguments> call)
+    private static UnpackedState inspect(HostAccess host, ModuleCall<UnarchiveArguments> call)
             throws Failure, InterruptedException {
         UnarchiveArguments args = call.args();
         if (args.creates().isPresent() && exists(host, args, args.creates().get())) {
@@ -84,7 +84,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
             }
             archive = ArchiveListing.of(args, listed);
         }
-        List<String> folder = List.of(args.dest());
+        List<String> directory = List.of(args.dest());
         UnpackedState seen =
                 UnpackedState.read(
                         archive,
@@ -99,7 +99,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                         archive.names())));
         return seen.folder().isPresent() && seen.rightAsFarAsSeen(args)
                 ? seen.comparedTo(
-                        host.run(args.script(ArchiveScripts.SUM, folder, archive.files())))
+                        host.run(args.script(ArchiveScripts.SUM, directory, archive.files())))
                 : seen;
     }
 
@@ -108,19 +108,19 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         return host.run(args.script(ArchiveScripts.EXISTS, List.of(path), List.of())).ok();
     }
 
-    /** The folder may be made by an earlier task; all that is in it is then new. */
+    /** If an earlier task creates the destination, all entries are new. */
     @Override
     public UnpackedState predict(
             UnpackedState observed, ModuleCall<UnarchiveArguments> call, List<Act> earlier) {
-        HostPath folder = call.args().folder();
+        HostPath directory = call.args().folder();
         List<FileEffect.FolderMade> made =
                 earlier.stream()
                         .flatMap(act -> act.effects(FileEffect.FolderMade.class))
-                        .filter(effect -> effect.path().isIn(folder))
+                        .filter(effect -> effect.path().isIn(directory))
                         .toList();
         Optional<String> inheritedGroup =
                 made.stream()
-                        .filter(effect -> effect.path().equals(folder))
+                        .filter(effect -> effect.path().equals(directory))
                         .map(FileEffect.FolderMade::rights)
                         .filter(NearestParent::isSetgid)
                         .map(PathEntry.Owned::group)
@@ -129,7 +129,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                 observed.folder().isEmpty() && !made.isEmpty()
                         ? new UnpackedState(
                                 observed.archive(),
-                                Optional.of(folder),
+                                Optional.of(directory),
                                 true,
                                 Map.of(),
                                 false,
@@ -152,7 +152,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                 .anyMatch(archive -> paths.stream().anyMatch(archive::brings)));
     }
 
-    /** Later tasks may look at any of the files. */
+    /** Later tasks may depend on any of the extracted files. */
     @Override
     public boolean changesAnything(ModuleCall<UnarchiveArguments> call, List<Act> acts) {
         return true;
@@ -166,7 +166,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                     ? new Change.None<>()
                     : new Change.Blocked<>(
                             "there is no archive " + args.archive(),
-                            "fetch it in an earlier task, or correct `src`",
+                            "download it in an earlier task, or correct `src`",
                             Change.Lifted.BY_ACTS);
         }
         Optional<FileOwnership.Obstacle> obstacle = state.obstacle(args);
@@ -184,7 +184,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         long replaced = state.replaced().size();
         long fresh =
                 state.archive().entries().stream().filter(e -> e.type() != 'd').count() - replaced;
-        String words =
+        String description =
                 "unpacks %s: %s new, %s replaced"
                                 .formatted(args.archive(), fresh, replaced)
                                 .replace(" 0 new,", "")
@@ -196,7 +196,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                         Act.quiet(
                                         Act.Kind.CHANGE,
                                         args.dest(),
-                                        words,
+                                        description,
                                         steps(state, call).toArray(Step[]::new))
                                 .having(
                                         List.of(
@@ -207,10 +207,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                 Set.of());
     }
 
-    /**
-     * The place of a sent archive, and the name by which the old files are kept: another one for
-     * each change, as all of them may have to be taken back.
-     */
+    /** The upload path of the archive, from which the backup name is derived. It is unique per change, because each change may need to be rolled back. */
     private static HostPath place(UnpackedState before, UnarchiveArguments args) {
         String change = args + before.archive().sha256() + new TreeMap<>(before.there());
         return args.folder()

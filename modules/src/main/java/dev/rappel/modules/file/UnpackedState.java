@@ -16,17 +16,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The state of a folder that an archive belongs into.
+/** The state of an archive's destination directory.
  *
- * @param archive what should be there; no entries where nothing needs to be
- * @param folder the folder without links on the way; empty where it is not there
- * @param writable whether the task's user may make things in it
- * @param there what is there by the archive's names, and the folders above them
- * @param same whether the files hold what the archive's hold
- * @param later whether earlier tasks of a plan decide what is there
- * @param ownership who would own the unpacked files
- */
+ * @param archive the expected entries; none if there is nothing to extract
+ *
+ * @param folder the canonical path of the directory; empty if it does not exist
+ *
+ * @param writable whether the task's user may create entries in it
+ *
+ * @param there the existing entries among the archive's names and their ancestors
+ *
+ * @param same whether the files' contents match the archive
+ *
+ * @param later whether the contents depend on earlier tasks in the plan
+ *
+ * @param ownership the ownership that extracted files would have */
 record UnpackedState(
         ArchiveListing archive,
         Optional<HostPath> folder,
@@ -35,7 +39,7 @@ record UnpackedState(
         boolean same,
         boolean later,
         UnpackedOwnership ownership) {
-    /** Nothing is to be unpacked. */
+    /** There is nothing to extract. */
     static final UnpackedState NOT_NEEDED =
             new UnpackedState(
                     ArchiveListing.EMPTY,
@@ -59,21 +63,23 @@ record UnpackedState(
 
     private static final int TYPE = 0170000;
     private static final int FILE = 0100000;
-    private static final int FOLDER = 0040000;
+    private static final int DIRECTORY = 0040000;
 
     UnpackedState {
         there = Map.copyOf(there);
     }
 
-    /**
-     * Something that is there.
-     *
-     * @param mode with the bits of its type, as stat has them
-     * @param changed the time of its last change
-     * @param owned whether it is whose it should be
-     * @param target what it leads to, where it is a link
-     * @param isFolder whether it is a folder, or leads to one
-     */
+    /** An existing entry.
+ *
+ * @param mode including the file type bits, as reported by stat
+ *
+ * @param changed the modification time
+ *
+ * @param owned whether it has the requested owner and group
+ *
+ * @param target the target, if it is a link
+ *
+ * @param isFolder whether it is a directory or a link to one */
     record Present(
             int mode,
             String changed,
@@ -82,14 +88,14 @@ record UnpackedState(
             Optional<String> target,
             boolean isFolder) {}
 
-    /** Reads the answer to {@link ArchiveScripts#LOOK}. */
+    /** Parses the output of {@link ArchiveScripts#LOOK}. */
     static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
-        Map<String, String> said = new HashMap<>();
+        Map<String, String> output = new HashMap<>();
         for (String line : reply.out().lines().toList()) {
             String[] words = line.split(" ", 2);
-            said.put(words[0], words.length > 1 ? words[1] : "");
+            output.put(words[0], words.length > 1 ? words[1] : "");
         }
-        if (said.containsKey("none")) {
+        if (output.containsKey("none")) {
             return new UnpackedState(
                     archive,
                     Optional.empty(),
@@ -97,16 +103,16 @@ record UnpackedState(
                     Map.of(),
                     false,
                     false,
-                    UnpackedOwnership.parse(said));
+                    UnpackedOwnership.parse(output));
         }
-        if (!said.containsKey("links")) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot look at the folder")
-                    .why("the host's answer cannot be understood (status " + reply.status() + ")")
+        if (!output.containsKey("links")) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot inspect the destination directory")
+                    .why("unexpected output from the host (status " + reply.status() + ")")
                     .evidence(reply.lastLines());
         }
-        Map<String, String[]> links = named(decoded(said, "links"), 3);
+        Map<String, String[]> links = named(decoded(output, "links"), 3);
         Map<String, Present> there = new HashMap<>();
-        named(decoded(said, "there"), 6)
+        named(decoded(output, "there"), 6)
                 .forEach((name, found) -> {
                     int mode = Integer.parseInt(found[0], 16);
                     Optional<String[]> link = Optional.ofNullable(links.get(name));
@@ -115,25 +121,25 @@ record UnpackedState(
                             new Present(
                                     mode,
                                     found[4],
-                                    said.getOrDefault("owner", found[1]).equals(found[1])
-                                            && said.getOrDefault("group", found[2])
+                                    output.getOrDefault("owner", found[1]).equals(found[1])
+                                            && output.getOrDefault("group", found[2])
                                                     .equals(found[2]),
                                     Long.parseLong(found[3]),
                                     link.map(words -> words[1]),
-                                    (mode & TYPE) == FOLDER
+                                    (mode & TYPE) == DIRECTORY
                                             || link.filter(l -> l[0].equals("d")).isPresent()));
                 });
         return new UnpackedState(
                 archive,
-                Optional.of(new HostPath(decoded(said, "at"))),
-                said.containsKey("writable"),
+                Optional.of(new HostPath(decoded(output, "at"))),
+                output.containsKey("writable"),
                 there,
                 false,
                 false,
-                UnpackedOwnership.parse(said));
+                UnpackedOwnership.parse(output));
     }
 
-    /** Fields that each end with a NUL; the last one of so many is a name after {@code ./}. */
+    /** Splits NUL-terminated fields into fixed-size records, keyed by the last field without its {@code ./} prefix. */
     private static Map<String, String[]> named(String text, int fields) {
         Map<String, String[]> named = new HashMap<>();
         String[] words = text.split("\0", -1);
@@ -143,38 +149,38 @@ record UnpackedState(
         return named;
     }
 
-    private static String decoded(Map<String, String> said, String word) {
+    private static String decoded(Map<String, String> output, String word) {
         return new String(
-                Base64.getDecoder().decode(said.getOrDefault(word, "")), StandardCharsets.UTF_8);
+                Base64.getDecoder().decode(output.getOrDefault(word, "")), StandardCharsets.UTF_8);
     }
 
-    /** The same with the answer to {@link ArchiveScripts#SUM}. */
+    /** Returns this state updated with the output of {@link ArchiveScripts#SUM}. */
     UnpackedState comparedTo(ScriptResult sum) {
         boolean equal = sum.ok() && sum.out().startsWith(archive.sha256());
         return new UnpackedState(archive, folder, writable, there, equal, later, ownership);
     }
 
-    /** The folder after the archive was unpacked. */
+    /** Returns the state after extraction. */
     UnpackedState unpacked() {
         return new UnpackedState(archive, folder, true, there, true, false, ownership);
     }
 
-    /** The same folder, if it is there, once earlier tasks have made what only they know. */
+    /** Returns this state marked as dependent on earlier tasks. */
     UnpackedState decidedLater() {
         return new UnpackedState(archive, folder, writable, there, false, true, ownership);
     }
 
-    /** All names of the archive as paths of the host. */
+    /** The host paths of all archive entries. */
     Stream<HostPath> paths() {
         return folder.stream().flatMap(at -> archive.names().stream().map(at::in));
     }
 
-    /** Whether all is there with its kind, size and rights. */
+    /** Whether every entry exists with the expected type, size and permissions. */
     boolean rightAsFarAsSeen(UnarchiveArguments args) {
-        return archive.entries().stream().allMatch(entry -> isRight(entry, args));
+        return archive.entries().stream().allMatch(entry -> matches(entry, args));
     }
 
-    private boolean isRight(Entry entry, UnarchiveArguments args) {
+    private boolean matches(Entry entry, UnarchiveArguments args) {
         Present found = there.get(entry.name());
         if (found == null) {
             return false;
@@ -193,17 +199,17 @@ record UnpackedState(
 
     private static boolean hasMode(Present found, Entry entry, UnarchiveArguments args) {
         int mode = args.mode().map(FileMode::bits).orElse(entry.mode());
-        // chown takes some bits away, and unzip never gives them.
+        // chown clears the setuid and setgid bits, and unzip never sets them.
         boolean whole = args.mode().isPresent() || !(args.isZip() || args.changesRights());
         return mode < 0 || ((found.mode ^ mode) & (whole ? 07777 : 0777)) == 0;
     }
 
-    /** Names in the archive that are not there yet; folders before what is in them. */
+    /** The names that do not exist yet, parents before children. */
     List<String> fresh() {
         return archive.names().stream().filter(name -> !there.containsKey(name)).toList();
     }
 
-    /** Names of files and links that are there and that the archive replaces. */
+    /** The existing files and links that the archive replaces. */
     List<String> replaced() {
         return archive.entries().stream()
                 .filter(entry -> entry.type() != 'd' && there.containsKey(entry.name()))
@@ -211,19 +217,19 @@ record UnpackedState(
                 .toList();
     }
 
-    /** All that the archive brings; folders that are there keep their rights. */
+    /** The names that extraction creates or replaces. Existing directories keep their permissions. */
     List<String> unpackedNames() {
         return Stream.concat(fresh().stream(), replaced().stream()).toList();
     }
 
-    /** The reason why it cannot be unpacked; empty where it can. */
+    /** Returns a blocker if the archive cannot be extracted. */
     Optional<FileOwnership.Obstacle> obstacle(UnarchiveArguments args) {
         Optional<String> bad = archive.obstacle();
         if (bad.isPresent()) {
             return Optional.of(
                     new FileOwnership.Obstacle(
                             args.archive() + " " + bad.get(),
-                            "leave the entry out with `exclude`, or pack the archive anew",
+                            "skip the entry with `exclude`, or rebuild the archive",
                             Change.Lifted.NEVER));
         }
         if (later) {
@@ -232,18 +238,18 @@ record UnpackedState(
         if (folder.isEmpty()) {
             return Optional.of(
                     new FileOwnership.Obstacle(
-                            "there is no folder " + args.dest(),
-                            "make it first: `file: {path: " + args.dest() + ", state: directory}`",
+                            "there is no directory " + args.dest(),
+                            "create it first: `file: {path: " + args.dest() + ", state: directory}`",
                             Change.Lifted.BY_PROGRAMS));
         }
-        Set<String> folders =
+        Set<String> directories =
                 archive.names().stream()
                         .flatMap(name -> ArchiveListing.above(name).stream())
                         .collect(Collectors.toSet());
-        archive.entries().stream().filter(e -> e.type() == 'd').forEach(e -> folders.add(e.name()));
+        archive.entries().stream().filter(e -> e.type() == 'd').forEach(e -> directories.add(e.name()));
         for (Map.Entry<String, Present> entry : there.entrySet()) {
             Optional<String> why =
-                    wrong(entry.getKey(), entry.getValue(), folders.contains(entry.getKey()));
+                    conflict(entry.getKey(), entry.getValue(), directories.contains(entry.getKey()));
             if (why.isPresent()) {
                 return Optional.of(
                         new FileOwnership.Obstacle(
@@ -255,17 +261,17 @@ record UnpackedState(
         return Optional.empty();
     }
 
-    private Optional<String> wrong(String name, Present found, boolean isFolder) {
+    private Optional<String> conflict(String name, Present found, boolean isFolder) {
         if (isFolder != found.isFolder && (isFolder || found.target.isEmpty())) {
             return Optional.of(
                     isFolder
-                            ? "no folder, and the archive has one there"
-                            : "a folder, and the archive has something else there");
+                            ? "not a directory, but the archive has one at that path"
+                            : "a directory, but the archive's entry is not");
         }
         HostPath real = folder.orElseThrow();
         return found.target
                 .filter(target -> isFolder)
                 .filter(target -> !real.in(name).parent().leadsTo(target).isIn(real))
-                .map(target -> "a link to " + target + ", and the archive would write there");
+                .map(target -> "a link to " + target + ", through which the archive would write outside `dest`");
     }
 }

@@ -10,13 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Content that is sent to the host. */
+/** Content that is uploaded to the host. */
 record UploadedContent(FileContent content) implements NewContent {
-    /**
-     * Text that was made here.
-     *
-     * @param text a text, or a secret that holds one
-     */
+    /** Wraps locally generated text.
+ *
+ * @param text a string, or a secret containing one */
     static UploadedContent of(Value text) {
         return new UploadedContent(FileContent.Inline.of(text));
     }
@@ -37,10 +35,7 @@ record UploadedContent(FileContent content) implements NewContent {
                 && text instanceof Value.Secret;
     }
 
-    /**
-     * A file of this machine is read for it: what is in it is pinned by its hash, so the answer is
-     * always the same.
-     */
+    /** Reads a local file and verifies it against its hash, so the result is always consistent with the plan. */
     @Override
     public Optional<String> text() {
         if (content.size() > PathQuery.TEXT_LIMIT) {

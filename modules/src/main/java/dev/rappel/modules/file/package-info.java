@@ -1,4 +1,4 @@
-/** Files, folders and links on hosts. */
+/** Modules that manage files, directories and links on hosts. */
 @NullMarked
 package dev.rappel.modules.file;
 

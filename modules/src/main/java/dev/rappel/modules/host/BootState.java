@@ -9,15 +9,17 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/**
- * One boot of a host, and its units.
+/** The state of a host's current boot and its units.
  *
- * @param id another one after each boot
+ * @param id changes with every boot
+ *
  * @param root whether the task's user is root
- * @param system systemd's own word for the state of the host, such as {@code starting}
- * @param needs why the host needs a reboot; empty where it needs none, or was not asked
- * @param units services and mounts by their names
- */
+ *
+ * @param system systemd's system state, such as {@code starting}
+ *
+ * @param needs the reasons why the host needs a reboot; empty if there are none or they were not queried
+ *
+ * @param units services and mounts by name */
 public record BootState(
         String id,
         boolean root,
@@ -25,45 +27,42 @@ public record BootState(
         List<String> needs,
         SequencedMap<String, Unit> units) {
 
-    /**
-     * A service or a mount.
-     *
-     * @param active systemd's ActiveState
-     * @param runs whether it has a process, or is mounted
-     * @param enabled whether it starts with the host
-     * @param triggered whether a socket, a timer or the like starts it when it is needed
-     * @param manual whether nothing but a person starts it
-     */
+    /** A service or a mount.
+ *
+ * @param active systemd's ActiveState
+ *
+ * @param runs whether it has a process, or is mounted
+ *
+ * @param enabled whether it starts at boot
+ *
+ * @param triggered whether a socket, timer or similar unit starts it on demand
+ *
+ * @param manual whether it is only ever started manually */
     public record Unit(
             String active, boolean runs, boolean enabled, boolean triggered, boolean manual) {
-        private static Unit of(Map<String, String> said) {
-            String file = said.getOrDefault("UnitFileState", "");
-            boolean triggered = !said.getOrDefault("TriggeredBy", "").isEmpty();
+        private static Unit of(Map<String, String> properties) {
+            String file = properties.getOrDefault("UnitFileState", "");
+            boolean triggered = !properties.getOrDefault("TriggeredBy", "").isEmpty();
             boolean wanted =
-                    !(said.getOrDefault("WantedBy", "") + said.getOrDefault("RequiredBy", ""))
+                    !(properties.getOrDefault("WantedBy", "") + properties.getOrDefault("RequiredBy", ""))
                             .isEmpty();
             return new Unit(
-                    said.getOrDefault("ActiveState", ""),
-                    said.getOrDefault("SubState", "").matches("running|mounted"),
+                    properties.getOrDefault("ActiveState", ""),
+                    properties.getOrDefault("SubState", "").matches("running|mounted"),
                     file.startsWith("enabled") || (file.equals("generated") && wanted),
                     triggered,
-                    // A mount that fstab has with noauto is generated, and nothing wants it.
+                    // A noauto mount in fstab is generated, but no unit wants it.
                     file.matches("disabled|generated") && !triggered && !wanted);
         }
 
-        /** Whether it is as it should be, and starts when it is needed. */
+        /** Whether it is active, or inactive but started on demand. */
         private boolean isUp() {
             return active.matches("active|reloading") || (triggered && active.equals("inactive"));
         }
     }
 
-    /**
-     * $1 whether to tell if a reboot is needed. In a container the kernel's boot stays the same,
-     * and the start of process 1 is another one, which proc_pid_stat(5) has as the 22nd field.
-     *
-     * <p>{@code dnf needs-restarting -r} ends with 1 both where a reboot is needed and where it is
-     * not installed, so its words count.
-     */
+    /** Prints the boot state. $1 whether to check if a reboot is needed. A container keeps the kernel's boot ID, so the start time of PID 1 is included too (field 22 in proc_pid_stat(5)).
+ * <p>{@code dnf needs-restarting -r} exits with 1 both if a reboot is needed and if the plugin is missing, so its output is checked instead. */
     static final String SCRIPT =
             """
             # The boot of a host, and its units
@@ -93,11 +92,11 @@ public record BootState(
     static BootState read(ScriptResult reply) throws Failure {
         List<String> lines = reply.out().lines().toList();
         int units = lines.indexOf("units");
-        Map<String, String> said = NameValueParser.pairs(lines.subList(0, Math.max(units, 0)));
-        if (!reply.ok() || !said.containsKey("boot")) {
+        Map<String, String> properties = NameValueParser.pairs(lines.subList(0, Math.max(units, 0)));
+        if (!reply.ok() || !properties.containsKey("boot")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the host's boot state")
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse(""))
-                    .help("/proc must be mounted there, and systemd must run");
+                    .help("/proc must be mounted and systemd must be running on the host");
         }
         SequencedMap<String, Unit> all = new TreeMap<>();
         for (String block :
@@ -109,15 +108,15 @@ public record BootState(
         }
         List<String> header = lines.subList(0, units);
         List<String> needs = new ArrayList<>(values(header, "needs="));
-        String running = said.getOrDefault("kernel", "");
+        String running = properties.getOrDefault("kernel", "");
         KernelRelease.parse(running)
                 .replacement(values(header, "installed="))
                 .ifPresent(newest ->
-                        needs.add("kernel " + newest + " is installed, " + running + " runs"));
+                        needs.add("kernel " + newest + " is installed, but " + running + " is running"));
         return new BootState(
-                said.get("boot"),
-                said.getOrDefault("me", "").equals("0"),
-                said.getOrDefault("system", ""),
+                properties.get("boot"),
+                properties.getOrDefault("me", "").equals("0"),
+                properties.getOrDefault("system", ""),
                 needs,
                 all);
     }
@@ -133,12 +132,12 @@ public record BootState(
         return new BootState(id, root, system, List.of(why), units);
     }
 
-    /** Whether systemd still starts what belongs to the boot. */
+    /** Whether systemd is still booting. */
     boolean isStarting() {
         return system.isEmpty() || system.matches("initializing|starting|unknown|offline");
     }
 
-    /** Units that are up, and will not be once the host has booted, as nothing starts them then. */
+    /** Returns the running units that nothing will start after a reboot. */
     List<String> manual() {
         return units.entrySet().stream()
                 .filter(unit -> unit.getValue().runs() && unit.getValue().manual())
@@ -146,16 +145,13 @@ public record BootState(
                 .toList();
     }
 
-    /**
-     * The units that are not up after a reboot, each with its state: those that ran before and
-     * start with the host, and those that have failed and had not before.
-     */
+    /** Returns the units that are down after a reboot, with their states: enabled units that were running before, and newly failed units. */
     SequencedMap<String, String> missing(BootState before) {
         SequencedMap<String, String> missing = new TreeMap<>();
         before.units.forEach((name, then) -> {
             Unit now = units.get(name);
             if (then.runs() && then.enabled() && (now == null || !now.isUp())) {
-                missing.put(name, now == null ? "not there" : now.active());
+                missing.put(name, now == null ? "missing" : now.active());
             }
         });
         units.forEach((name, now) -> {

@@ -1,4 +1,4 @@
 package dev.rappel.modules.host;
 
-/** {@code facts} is given nothing: one script tells all of them. */
+/** {@code facts} takes no arguments: a single script gathers all facts. */
 public record FactsArguments() {}

@@ -20,12 +20,12 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/** Publishes what a host is. */
+/** Gathers and publishes facts about a host. */
 public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsModule.Facts> {
-    private static final String SPACE = "host.";
+    private static final String PREFIX = "host.";
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
-    /** The os-release file is made to be read by a shell; a subshell keeps its names to itself. */
+    /** os-release is designed to be sourced by a shell; the subshell isolates its variables. */
     private static final String SCRIPT =
             """
             echo "hostname=$(uname -n)"
@@ -50,7 +50,7 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
             echo "clock=$(date +%s)"
             """;
 
-    /** The facts by their last words; one that the host does not tell is left out. */
+    /** The facts by name, without the {@code host.} prefix. Facts that the host does not report are omitted. */
     public record Facts(SequencedMap<String, Value> values) {
         public Facts {
             values = java.util.Collections.unmodifiableSequencedMap(new LinkedHashMap<>(values));
@@ -67,7 +67,7 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
         return new ObservationMethod.Scripted<>(Script.of(SCRIPT, DEADLINE), FactsModule::read);
     }
 
-    /** Distributions by their short names in os-release(5), each with Ansible's family for it. */
+    /** Maps distribution IDs from os-release(5) to Ansible's OS families. */
     private static final Map<String, String> FAMILIES =
             Map.of(
                     "debian", "Debian",
@@ -86,17 +86,17 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
     }
 
     static Facts read(ScriptResult reply) throws Failure {
-        Map<String, String> said = new HashMap<>(NameValueParser.pairs(reply));
-        said.put(
-                "os_family", family(said.getOrDefault("os", ""), said.getOrDefault("os_like", "")));
+        Map<String, String> output = new HashMap<>(NameValueParser.pairs(reply));
+        output.put(
+                "os_family", family(output.getOrDefault("os", ""), output.getOrDefault("os_like", "")));
         SequencedMap<String, Value> values = new LinkedHashMap<>();
         for (var fact : FactsModuleSpec.FACTS.result()) {
-            String text = said.getOrDefault(fact.name(), "").strip();
+            String text = output.getOrDefault(fact.name(), "").strip();
             value(fact.name(), text).ifPresent(v -> values.put(fact.name(), v));
         }
         if (!values.containsKey("hostname")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the host's facts")
-                    .why("the script ended with status " + reply.status())
+                    .why("the script exited with status " + reply.status())
                     .evidence(reply.err().lines().limit(10).toList());
         }
         return new Facts(values);
@@ -107,14 +107,14 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
             return Optional.empty();
         }
         return switch (name) {
-            case "cpus", "clock" -> whole(text).map(Value.Whole::new);
-            case "memory" -> whole(text).map(k -> new DataSize(k << 10, k + " KiB"));
+            case "cpus", "clock" -> parseLong(text).map(Value.Whole::new);
+            case "memory" -> parseLong(text).map(k -> new DataSize(k << 10, k + " KiB"));
             case "os_version", "systemd" -> VersionNumber.parse(text).map(v -> v);
             default -> Optional.of(new Value.Text(text));
         };
     }
 
-    private static Optional<Long> whole(String text) {
+    private static Optional<Long> parseLong(String text) {
         return text.matches("[0-9]{1,15}") ? Optional.of(Long.parseLong(text)) : Optional.empty();
     }
 
@@ -131,7 +131,7 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
     @Override
     public Value.Fields facts(Facts state) {
         SequencedMap<String, Value> published = new LinkedHashMap<>();
-        state.values().forEach((name, value) -> published.put(SPACE + name, value));
+        state.values().forEach((name, value) -> published.put(PREFIX + name, value));
         return new Value.Fields(published);
     }
 }

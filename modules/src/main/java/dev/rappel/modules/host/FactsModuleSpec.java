@@ -9,48 +9,48 @@ import java.util.stream.Stream;
 public final class FactsModuleSpec {
     private FactsModuleSpec() {}
 
-    /** The facts of every host; some hosts do not tell all of them. */
+    /** The published facts. Not every host reports all of them. */
     static final DeclaredOutput[] PUBLISHED = {
         new DeclaredOutput(
-                "host.hostname", ValueType.Simple.TEXT, "The name that the host calls itself."),
+                "host.hostname", ValueType.Simple.TEXT, "The host's own name."),
         new DeclaredOutput(
                 "host.os",
                 ValueType.Simple.TEXT,
-                "The distribution's short name, such as `debian`."),
+                "The distribution's ID, such as `debian`."),
         new DeclaredOutput(
                 "host.os_family",
                 ValueType.Simple.TEXT,
-                "The distribution that it is like, by Ansible's names: `Debian`, `RedHat`, `Suse`, …"),
+                "The distribution family, as named by Ansible: `Debian`, `RedHat`, `Suse`, …"),
         new DeclaredOutput(
                 "host.os_codename",
                 ValueType.Simple.TEXT,
-                "The name of its release, such as `bookworm`; not there where it has none."),
+                "The release codename, such as `bookworm`; undefined if there is none."),
         new DeclaredOutput(
-                "host.os_name", ValueType.Simple.TEXT, "The distribution's name in full."),
+                "host.os_name", ValueType.Simple.TEXT, "The distribution's full name."),
         new DeclaredOutput(
                 "host.os_version",
                 ValueType.Simple.VERSION,
-                "The distribution's version; not there where it has none."),
+                "The distribution's version; undefined if there is none."),
         new DeclaredOutput(
                 "host.kernel",
                 ValueType.Simple.TEXT,
-                "The kernel's release, as `uname -r` says it."),
+                "The kernel release, as printed by `uname -r`."),
         new DeclaredOutput(
-                "host.arch", ValueType.Simple.TEXT, "The machine, such as `x86_64` or `aarch64`."),
-        new DeclaredOutput("host.cpus", ValueType.Simple.WHOLE, "How many processors may be used."),
+                "host.arch", ValueType.Simple.TEXT, "The CPU architecture, such as `x86_64` or `aarch64`."),
+        new DeclaredOutput("host.cpus", ValueType.Simple.WHOLE, "The number of available processors."),
         new DeclaredOutput(
-                "host.memory", ValueType.Simple.SIZE, "The memory that the kernel manages."),
+                "host.memory", ValueType.Simple.SIZE, "The total usable memory."),
         new DeclaredOutput("host.systemd", ValueType.Simple.VERSION, "The version of systemd."),
         new DeclaredOutput(
                 "host.virtualization",
                 ValueType.Simple.TEXT,
-                "What the host runs in, as `systemd-detect-virt` says it; `none` on bare metal."),
+                "The virtualization type, as printed by `systemd-detect-virt`; `none` on bare metal."),
         new DeclaredOutput("host.user", ValueType.Simple.TEXT, "The user that the task runs as."),
-        new DeclaredOutput("host.boot_id", ValueType.Simple.TEXT, "Another one after each boot."),
+        new DeclaredOutput("host.boot_id", ValueType.Simple.TEXT, "The kernel's boot ID, which changes with every boot."),
         new DeclaredOutput(
                 "host.clock",
                 ValueType.Simple.WHOLE,
-                "The host's clock, in seconds since 1970, UTC.")
+                "The host's time, in seconds since the epoch.")
     };
 
     public static final ModuleSpec<FactsArguments> FACTS =
@@ -58,12 +58,13 @@ public final class FactsModuleSpec {
                             "facts",
                             FactsArguments.class,
                             """
-                            What a host is, for expressions in later tasks. It needs no privilege and changes \
-                            nothing. Each fact is found below `host`, and in the result by its last word.\
+                            Gathers facts about a host for use in later tasks. It needs no privileges and \
+                            changes nothing. Each fact is published under `host`, and appears in the result \
+                            without that prefix.\
                             """,
                             """
                             - facts:
-                            - name: There is room to work in
+                            - name: Require enough memory
                               assert:
                                 that: host.memory >= filesize('2GiB')
                             """)

@@ -6,15 +6,14 @@ import dev.rappel.engine.value.ExampleValue;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Arguments of {@code reboot}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code reboot}. Names follow Ansible where the meaning is the same. */
 public record RebootArguments(
         @Doc(
-                        "How long the host may take until it is back with all that ran before, in"
-                                + " seconds.")
+                        "How long to wait for the host and its services to come back, in seconds.")
                 @DefaultValue("600")
                 @ExampleValue("1800")
                 int rebootTimeout,
-        @Doc("How long users who are logged in have after `msg` is shown to them, in" + " seconds.")
+        @Doc("How long to wait after showing `msg` to logged-in users, in seconds.")
                 @DefaultValue("0")
                 @ExampleValue("60")
                 int preRebootDelay,
@@ -23,37 +22,32 @@ public record RebootArguments(
                 @ExampleValue("10")
                 int postRebootDelay,
         @Doc(
-                        "A shell command that must succeed on the host once it is back, within the"
-                                + " `reboot_timeout`.")
+                        "A shell command that must succeed on the host after the reboot, within `reboot_timeout`.")
                 @ExampleValue("mountpoint -q /srv/data")
                 Optional<String> testCommand,
-        @Doc("The message for users who are logged in, and for the host's journal.")
+        @Doc("The message for logged-in users and the host's journal.")
                 @DefaultValue("rebooted by Rappel")
                 @ExampleValue("kernel update")
                 String msg,
         @Doc(
-                        "`true`: the host is rebooted only where it says that it needs that: Debian's"
-                                + " `/run/reboot-required` or SUSE's `/run/reboot-needed` is there, `dnf"
-                                + " needs-restarting -r` says so, or a newer kernel is installed than the"
-                                + " one that runs.")
+                        "Whether to reboot only if the host needs it: Debian's `/run/reboot-required` or SUSE's `/run/reboot-needed` exists, `dnf needs-restarting -r` reports it, or a newer kernel than the running one is installed.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean onlyIfNeeded) {
 
-    private static final int LONGEST = (int) Duration.ofDays(1).toSeconds();
+    private static final int MAX_SECONDS = (int) Duration.ofDays(1).toSeconds();
 
     public RebootArguments {
-        if (rebootTimeout < 1 || rebootTimeout > LONGEST) {
+        if (rebootTimeout < 1 || rebootTimeout > MAX_SECONDS) {
             throw new IllegalArgumentException(
-                    "`reboot_timeout` is a number of seconds from 1 to those of a day");
+                    "`reboot_timeout` must be 1 to 86400 seconds");
         }
         if (preRebootDelay < 0
-                || preRebootDelay > LONGEST
+                || preRebootDelay > MAX_SECONDS
                 || postRebootDelay < 0
-                || postRebootDelay > LONGEST) {
+                || postRebootDelay > MAX_SECONDS) {
             throw new IllegalArgumentException(
-                    "`pre_reboot_delay` and `post_reboot_delay` are numbers of seconds from 0 to"
-                            + " those of a day");
+                    "`pre_reboot_delay` and `post_reboot_delay` must be 0 to 86400 seconds");
         }
     }
 

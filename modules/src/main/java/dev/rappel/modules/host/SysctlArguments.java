@@ -6,32 +6,29 @@ import dev.rappel.engine.value.ExampleValue;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Arguments of {@code sysctl}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code sysctl}. Names follow Ansible where the meaning is the same. */
 public record SysctlArguments(
-        @Doc("The kernel's setting.") @ExampleValue("vm.swappiness") String name,
-        @Doc("Its value; needed unless `state` is `absent`.") @ExampleValue("10")
+        @Doc("The kernel parameter.") @ExampleValue("vm.swappiness") String name,
+        @Doc("Its value; required unless `state` is `absent`.") @ExampleValue("10")
                 Optional<String> value,
         @Doc(
-                        "`present`: the file has the setting with this value. `absent`: it does not have"
-                                + " the setting; the running kernel keeps its value until it boots.")
+                        "`present`: the file sets the parameter to this value. `absent`: the file does not set it; the running kernel keeps its value until the next boot.")
                 @DefaultValue("present")
                 State state,
         @Doc(
-                        "The file. Left out: `/etc/sysctl.conf` where the host still reads it when it"
-                                + " boots, else `/etc/sysctl.d/99-sysctl.conf`.")
+                        "The file to edit. Default: `/etc/sysctl.conf` if the host still reads it at boot, otherwise `/etc/sysctl.d/99-sysctl.conf`.")
                 @ExampleValue("/etc/sysctl.d/50-app.conf")
                 Optional<String> sysctlFile,
-        @Doc("Whether the running kernel gets the value when the file is changed.")
+        @Doc("Whether to apply the value to the running kernel when the file changes.")
                 @DefaultValue("true")
                 @ExampleValue("false")
                 boolean reload,
-        @Doc("Whether the running kernel gets the value also where only it has another one.")
+        @Doc("Whether to apply the value to the running kernel even if the file is already correct.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean sysctlSet,
         @Doc(
-                        "Whether a setting that the running kernel does not have is written to the file"
-                                + " all the same, for a module that is loaded later.")
+                        "Whether to write a parameter that the running kernel does not have, for example for a kernel module that is loaded later.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean ignoreerrors) {
@@ -39,21 +36,21 @@ public record SysctlArguments(
     public SysctlArguments {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_./:@-]*") || name.contains("..")) {
             throw new IllegalArgumentException(
-                    "`name` is a setting such as vm.swappiness; `" + name + "` is not");
+                    "`name` must be a kernel parameter such as vm.swappiness, not `" + name + "`");
         }
         value = value.map(SysctlArguments::number);
         if (state == State.PRESENT && value.filter(text -> !text.isBlank()).isEmpty()) {
-            throw new IllegalArgumentException("`value` is needed, unless `state` is `absent`");
+            throw new IllegalArgumentException("`value` is required unless `state` is `absent`");
         }
         if (value.filter(text -> text.lines().count() > 1).isPresent()) {
-            throw new IllegalArgumentException("`value` is one line");
+            throw new IllegalArgumentException("`value` must be a single line");
         }
         if (sysctlFile.filter(path -> !path.matches("/[^\\p{Cntrl}]+")).isPresent()) {
-            throw new IllegalArgumentException("`sysctl_file` is an absolute path");
+            throw new IllegalArgumentException("`sysctl_file` must be an absolute path");
         }
     }
 
-    /** Ansible's truths as the kernel has them. */
+    /** Converts Ansible's boolean spellings to 1 or 0. */
     private static String number(String value) {
         return switch (value.strip().toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "y", "t" -> "1";
@@ -62,13 +59,13 @@ public record SysctlArguments(
         };
     }
 
-    /** Whether the file has the setting. */
+    /** Whether the file should set the parameter. */
     public enum State {
         PRESENT,
         ABSENT
     }
 
-    /** The value as the kernel prints it, but for its blanks. */
+    /** Normalizes whitespace, so that a value can be compared with the kernel's output. */
     static String plain(String value) {
         return value.strip().replaceAll("\\s+", " ");
     }

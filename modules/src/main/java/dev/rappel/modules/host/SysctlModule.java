@@ -23,16 +23,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Sets a parameter of the kernel, now and for the next boot. */
+/** Sets a kernel parameter, both at runtime and persistently. */
 public final class SysctlModule implements Module<SysctlArguments, SysctlModule.Setting> {
-    /**
-     * @param path the file that sets it after a boot
-     * @param file what that holds; empty where it is not there
-     * @param missingDirectory the topmost directory above the file that does not exist
-     * @param live the running kernel's value; empty where it has no such setting
-     * @param settable whether the task's user may change it there
-     * @param root whether that user is root
-     */
+    /** The observed state of a parameter.
+ *
+ * @param path the file that sets it at boot
+ *
+ * @param file that file's content; empty if it does not exist
+ *
+ * @param missingDirectory the topmost directory above the file that does not exist
+ *
+ * @param live the running kernel's value; empty if it has no such parameter
+ *
+ * @param settable whether the task's user may change the runtime value
+ *
+ * @param root whether that user is root */
     public record Setting(
             String path,
             Optional<String> file,
@@ -50,11 +55,11 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                             "sysctl",
                             SysctlArguments.class,
                             """
-                            A setting of the kernel has this value, in the running kernel and in the file that sets \
-                            it after a boot. Only the lines of this setting are changed in the file.\
+                            Sets a kernel parameter in the running kernel and in the file that applies it at \
+                            boot. Other lines in the file are left unchanged.\
                             """,
                             """
-                            - name: Keep the members' memory out of the swap
+                            - name: Avoid swapping
                               sysctl:
                                 name: vm.swappiness
                                 value: 1
@@ -64,15 +69,9 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                             new DeclaredOutput(
                                     "value",
                                     ValueType.Simple.TEXT,
-                                    "The running kernel's value; empty where it has no such"
-                                            + " setting."));
+                                    "The running kernel's value; empty if it has no such parameter."));
 
-    /**
-     * $1 setting, $2 file or nothing. systemd reads only sysctl.d since its version 207; Debian up
-     * to 12, RHEL and SUSE have a link there that leads to the old file. As sysctl(8) has it, dots
-     * and slashes change places where a dot comes first: {@code net.ipv4.conf.eth0/5.forwarding}.
-     * In a container {@code /proc/sys} may be read-only, for root as well.
-     */
+    /** Reads a parameter. $1 name, $2 file or empty. Since version 207 systemd reads only sysctl.d; Debian up to 12, RHEL and SUSE link the old file from there. As in sysctl(8), dots and slashes are swapped if the first separator is a dot: {@code net.ipv4.conf.eth0/5.forwarding}. In a container {@code /proc/sys} may be read-only even for root. */
     private static final String OBSERVE =
             """
             # A setting of the kernel
@@ -97,10 +96,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
             fi
             """;
 
-    /**
-     * $1 file, $2 text, $3 what it must hold, or where $4 is {@code new} need not be there. What
-     * somebody else has written there since stays.
-     */
+    /** Writes the file unless it was modified in the meantime. $1 file, $2 new content, $3 expected current content (empty if the file may be missing), $4 {@code none} to remove the file instead. */
     private static final String WRITE =
             """
             f=$(readlink -m -- "$1") || exit
@@ -140,21 +136,21 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
     }
 
     private static Setting read(ScriptResult reply) throws Failure {
-        Map<String, String> said =
-                ScriptFactory.answer(reply, "the host does not tell about the kernel's settings");
+        Map<String, String> output =
+                ScriptFactory.answer(reply, "cannot read the host's kernel parameters");
         return new Setting(
-                said.getOrDefault("path", ""),
-                Optional.ofNullable(said.get("file"))
+                output.getOrDefault("path", ""),
+                Optional.ofNullable(output.get("file"))
                         .map(text ->
                                 new String(
                                         Base64.getDecoder().decode(text), StandardCharsets.UTF_8)),
-                Optional.ofNullable(said.get("missing")),
-                Optional.ofNullable(said.get("live")).map(SysctlArguments::plain),
-                said.containsKey("settable"),
-                said.getOrDefault("me", "").equals("0"));
+                Optional.ofNullable(output.get("missing")),
+                Optional.ofNullable(output.get("live")).map(SysctlArguments::plain),
+                output.containsKey("settable"),
+                output.getOrDefault("me", "").equals("0"));
     }
 
-    /** Earlier tasks may have another setting in the same file. */
+    /** Earlier tasks may set other parameters in the same file. */
     @Override
     public Setting predict(Setting observed, ModuleCall<SysctlArguments> call, List<Act> earlier) {
         return earlier.stream()
@@ -182,19 +178,17 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                         && !(args.ignoreerrors() && state.live().isEmpty());
         if (live && state.live().isEmpty()) {
             return new Change.Blocked<>(
-                    "the kernel has no setting " + name,
-                    "load the module that brings it in an earlier task, correct `name`, or write"
-                            + " `ignoreerrors: true` for the file alone",
+                    "the kernel has no parameter " + name,
+                    "load the kernel module that provides it in an earlier task, correct `name`, or set `ignoreerrors: true` to only write the file",
                     Change.Lifted.BY_PROGRAMS);
         }
         if (!state.root() && (live || !text.equals(old))) {
-            return ScriptFactory.onlyRoot("change the kernel's settings");
+            return ScriptFactory.onlyRoot("change kernel parameters");
         }
         if (live && !state.settable()) {
             return new Change.Blocked<>(
-                    "the host may not set " + name + ": it is read-only there, as in a container",
-                    "set it on the machine that runs the container, or write `reload: false` for"
-                            + " the file alone");
+                    "the host may not set " + name + ": it is read-only, as is usual in a container",
+                    "set it on the container's host, or use `reload: false` to only write the file");
         }
         List<Act> acts = new ArrayList<>();
         if (!text.equals(old)) {
@@ -233,7 +227,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         return ScriptFactory.step("sysctl -q -w \"$1=$2\"", name, value);
     }
 
-    /** The file's text with one line for the setting, or none. */
+    /** Returns the file's content with exactly one line for the parameter, or none if it should be absent. */
     private static String edited(String text, SysctlArguments args) {
         String wanted = args.name() + " = " + args.value().orElse("").strip();
         boolean present = args.state() == SysctlArguments.State.PRESENT;

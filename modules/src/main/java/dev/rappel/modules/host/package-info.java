@@ -1,4 +1,4 @@
-/** A host as a whole: facts about it, its kernel's settings, its reboot. */
+/** Modules for a host as a whole: facts, kernel parameters and reboots. */
 @NullMarked
 package dev.rappel.modules.host;
 

@@ -21,84 +21,79 @@ import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
-/**
- * Asks a server over HTTP/1.1: one request after the other over one connection, which is made anew
- * when it has ended. Safe for many threads.
- */
+/** A keep-alive HTTP/1.1 connection that sends requests one at a time and reconnects when necessary. Thread-safe. */
 public final class HttpConnection implements AutoCloseable {
 
     private final NettyBridge bridge;
     private final Server server;
     private final Failures failures;
-    private final Runnable end;
+    private final Runnable onClose;
     private final ReentrantLock lock = new ReentrantLock();
     private Optional<Link> open = Optional.empty();
 
-    /**
-     * The other side.
-     *
-     * @param name that its certificate must be for
-     */
+    /** The server to connect to.
+ *
+ * @param name the name that its certificate must match */
     public record Server(String authority, String name, int port, Tls tls) {}
 
-    /** Makes what TLS needs, when it is needed; empty for a server without TLS. */
+    /** Creates the TLS context lazily; empty for plain HTTP. */
     @FunctionalInterface
     public interface Tls {
         Optional<SslContext> context() throws Failure;
     }
 
-    /** Words a failure: what was asked for, why, and the trouble that the connection had before. */
+    /** Builds a failure from the requested path, the reason, and the last connection error, if any. */
     @FunctionalInterface
     public interface Failures {
         Failure of(String path, String why, Optional<Failure> trouble);
     }
 
-    /**
-     * @param end done when it is closed
-     */
-    public HttpConnection(NettyBridge bridge, Server server, Failures failures, Runnable end) {
+    /** Creates a connection that is opened by its first request.
+ *
+ * @param onClose runs when this is closed */
+    public HttpConnection(NettyBridge bridge, Server server, Failures failures, Runnable onClose) {
         this.bridge = bridge;
         this.server = server;
         this.failures = failures;
-        this.end = end;
+        this.onClose = onClose;
     }
 
-    /** The body of the answer; a status other than 200 is a failure. */
-    public String get(String path, Duration wait) throws Failure, InterruptedException {
-        HttpReply response = request(path, wait);
+    /** Returns the response body. Fails unless the status is 200. */
+    public String get(String path, Duration timeout) throws Failure, InterruptedException {
+        HttpReply response = request(path, timeout);
         if (response.status() != 200) {
             throw failure(path, "status " + response.status());
         }
         return response.text();
     }
 
-    /** The status of the answer. */
-    public int status(String path, Duration wait) throws Failure, InterruptedException {
-        return request(path, wait).status();
+    /** Returns the response status. */
+    public int status(String path, Duration timeout) throws Failure, InterruptedException {
+        return request(path, timeout).status();
     }
 
-    private HttpReply request(String path, Duration wait) throws Failure, InterruptedException {
+    private HttpReply request(String path, Duration timeout) throws Failure, InterruptedException {
         lock.lockInterruptibly();
         try {
             if (open.isPresent()) {
                 try {
-                    return open.get().get(path, wait);
+                    return open.get().get(path, timeout);
                 } catch (ExecutionException | TimeoutException stale) {
-                    hangUp(); // probably closed while idle
+                    disconnect(); // probably closed while idle
                 }
             }
             open = Optional.of(new Link(server.tls().context()));
-            return open.get().get(path, wait);
+            return open.get().get(path, timeout);
         } catch (ExecutionException | TimeoutException e) {
-            hangUp();
+            disconnect();
             throw failure(
                     path,
                     e instanceof TimeoutException
-                            ? "no answer in time"
+                            ? "request timed out"
                             : String.valueOf(
                                     Optional.ofNullable(e.getCause()).orElse(e).getMessage()));
         } catch (InterruptedException e) {
-            hangUp(); // the response is still pending
+            disconnect(); // the response is still pending
             throw e;
         } finally {
             lock.unlock();
@@ -109,7 +104,7 @@ public final class HttpConnection implements AutoCloseable {
         return failures.of(path, why, bridge.trouble());
     }
 
-    private void hangUp() {
+    private void disconnect() {
         open.ifPresent(Link::close);
         open = Optional.empty();
     }
@@ -118,11 +113,11 @@ public final class HttpConnection implements AutoCloseable {
     public void close() {
         lock.lock();
         try {
-            hangUp();
+            disconnect();
         } finally {
             lock.unlock();
         }
-        end.run();
+        onClose.run();
     }
 
     /** One connection, opened by its first request. */
@@ -137,13 +132,13 @@ public final class HttpConnection implements AutoCloseable {
             bridge.connections.add(closer);
         }
 
-        HttpReply get(String path, Duration wait)
+        HttpReply get(String path, Duration timeout)
                 throws ExecutionException, TimeoutException, InterruptedException {
             var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
             request.headers().set(HttpHeaderNames.HOST, server.authority());
             var task = new FutureTask<>(() -> HttpExchange.send(connect(), request));
             Thread.ofVirtual().name("http").start(task);
-            return task.get(wait.toNanos(), TimeUnit.NANOSECONDS);
+            return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         }
 
         private ByteChannel connect() throws Failure, IOException, InterruptedException {

@@ -19,27 +19,25 @@ import java.util.Map;
 
 /** The HTTP/1.1 client: sends one request over a blocking channel and reads the response. */
 public final class HttpExchange {
-    /** More of an answer is not worth keeping in a run's memory. */
-    static final int LARGEST = 4 << 20;
+    /** The size limit for a response body, which is held in memory. */
+    static final int MAX_BODY_BYTES = 4 << 20;
 
-    private static final int LONGEST_LINE = 1 << 13;
-    private static final int LONGEST_HEAD = 1 << 16;
+    private static final int MAX_LINE_BYTES = 1 << 13;
+    private static final int MAX_HEADER_BYTES = 1 << 16;
 
     private final ByteChannel channel;
     private final EmbeddedChannel codec =
             new EmbeddedChannel(
-                    new HttpClientCodec(LONGEST_LINE, LONGEST_HEAD, 1 << 13, false),
-                    new HttpObjectAggregator(LARGEST));
+                    new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 1 << 13, false),
+                    new HttpObjectAggregator(MAX_BODY_BYTES));
 
     private HttpExchange(ByteChannel channel) {
         this.channel = channel;
     }
 
-    /**
-     * Sends the request and waits for the whole answer.
-     *
-     * @throws IOException when there is none, with a message for people
-     */
+    /** Sends the request and waits for the complete response.
+ *
+ * @throws IOException with a user-facing message if there is no valid response */
     public static HttpReply send(ByteChannel channel, FullHttpRequest request) throws IOException {
         HttpExchange exchange = new HttpExchange(channel);
         try {
@@ -60,13 +58,13 @@ public final class HttpExchange {
             part.release();
         }
         try {
-            return answer();
+            return readResponse();
         } catch (TooLongFrameException e) {
-            throw new IOException("the answer is larger than " + (LARGEST >> 20) + " MiB", e);
+            throw new IOException("the response is larger than " + (MAX_BODY_BYTES >> 20) + " MiB", e);
         }
     }
 
-    private HttpReply answer() throws IOException {
+    private HttpReply readResponse() throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(1 << 14);
         boolean begun = false;
         while (true) {
@@ -83,9 +81,9 @@ public final class HttpExchange {
                     response = codec.readInbound()) {
                 try {
                     if (response.decoderResult().isFailure()) {
-                        throw broken(response.decoderResult().cause());
+                        throw decodingError(response.decoderResult().cause());
                     }
-                    // Others only say that the answer is still to come.
+                    // Other 1xx statuses are interim responses.
                     if (response.status().code() >= 200 || response.status().code() == 101) {
                         return reply(response);
                     }
@@ -96,26 +94,26 @@ public final class HttpExchange {
             if (!more) {
                 throw new EOFException(
                         begun
-                                ? "the connection ended in the middle of the answer"
-                                : "the connection ended without an answer");
+                                ? "the connection closed in the middle of the response"
+                                : "the connection closed without a response");
             }
         }
     }
 
-    /** An answer without a length is whole once the connection ends. */
+    /** Signals EOF to the codec, which completes a response that has no length. */
     private void end() {
         try {
             boolean _ = codec.finish();
         } catch (PrematureChannelClosureException cut) {
-            // Then there is no answer to read, which is told as such.
+            // No response is decoded, so the caller reports the EOF.
         }
     }
 
-    private static IOException broken(Throwable cause) {
+    private static IOException decodingError(Throwable cause) {
         return cause instanceof TooLongFrameException
-                ? new IOException("the answer's head is larger than 64 KiB", cause)
+                ? new IOException("the response headers are larger than 64 KiB", cause)
                 : new IOException(
-                        "what answers there does not speak HTTP/1.1: " + cause.getMessage(), cause);
+                        "the response is not valid HTTP/1.1: " + cause.getMessage(), cause);
     }
 
     private static HttpReply reply(FullHttpResponse response) {

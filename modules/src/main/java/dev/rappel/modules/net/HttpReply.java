@@ -7,12 +7,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The answer of a server.
+/** An HTTP response.
  *
- * @param headers by their names in small letters
- * @param text the body
- */
+ * @param headers keyed by lowercase name
+ *
+ * @param text the body */
 public record HttpReply(int status, Map<String, String> headers, String text) {
     private static final Pattern CHARSET =
             Pattern.compile("charset=\"?([A-Za-z0-9._:-]+)", Pattern.CASE_INSENSITIVE);
@@ -38,10 +37,10 @@ public record HttpReply(int status, Map<String, String> headers, String text) {
     }
 
     private static Charset charset(String type) {
-        Matcher said = CHARSET.matcher(type);
-        if (said.find()) {
+        Matcher matcher = CHARSET.matcher(type);
+        if (matcher.find()) {
             try {
-                return Charset.forName(String.valueOf(said.group(1)));
+                return Charset.forName(String.valueOf(matcher.group(1)));
             } catch (IllegalArgumentException unknown) {
                 return StandardCharsets.UTF_8;
             }

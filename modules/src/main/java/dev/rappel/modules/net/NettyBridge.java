@@ -31,11 +31,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * Carries bytes between Netty, which wants a channel of its own kind, and a connection through a
- * host. All of it stays in this process's memory: there is no port and no file that another user of
- * the machine could reach.
- */
+/** Relays bytes between a Netty channel and a connection tunneled through a host. The relay is in-process, so there is no port or socket file that other local users could reach. */
 public final class NettyBridge implements AutoCloseable {
     /** Opens a connection through the host. */
     @FunctionalInterface
@@ -43,7 +39,7 @@ public final class NettyBridge implements AutoCloseable {
         ByteChannel open() throws Failure, InterruptedException;
     }
 
-    private static final int LOAD = 64 << 10;
+    private static final int BUFFER_BYTES = 64 << 10;
     private static final byte[] END = new byte[0];
 
     private final EventLoopGroup group =
@@ -60,11 +56,11 @@ public final class NettyBridge implements AutoCloseable {
     /** For each open connection, the action that closes it. */
     final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param first an open connection, for whoever comes first; empty to open none before it is
-     *     used
-     * @param dial makes more when that one has ended
-     */
+    /** Starts the bridge.
+ *
+ * @param first an open connection for the first client; empty to connect lazily
+ *
+ * @param dial opens further connections */
     public NettyBridge(Optional<ByteChannel> first, Dial dial) {
         this.dial = dial;
         opened.set(first);
@@ -92,12 +88,12 @@ public final class NettyBridge implements AutoCloseable {
         return address;
     }
 
-    /** The reason why the last connection could not be made; empty once one could. */
+    /** The error of the last connection attempt; empty if it succeeded. */
     public Optional<Failure> trouble() {
         return Objects.requireNonNull(trouble.get());
     }
 
-    /** Ends the connections that there are now, after what is under way had time to end. */
+    /** Closes the current connections after a grace period for in-flight requests. */
     public void leave(Duration grace) {
         List<Runnable> now = List.copyOf(connections);
         if (!now.isEmpty() && !group.isShuttingDown()) {
@@ -133,16 +129,16 @@ public final class NettyBridge implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            // It is given up anyway.
+            // The connection is being discarded anyway.
         }
     }
 
-    /** One connection. */
+    /** Relays one connection. */
     private final class Crossing extends ChannelInboundHandlerAdapter {
         private final Runnable closer = this::leave;
         private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
-        private volatile Optional<ByteChannel> far = Optional.empty();
-        private volatile boolean over;
+        private volatile Optional<ByteChannel> remote = Optional.empty();
+        private volatile boolean closed;
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
@@ -154,7 +150,7 @@ public final class NettyBridge implements AutoCloseable {
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             try {
-                if (bytes.isReadable()) { // TLS writes empty ones too, which would look like END
+                if (bytes.isReadable()) { // TLS also writes empty buffers, which would look like END
                     outgoing.add(ByteBufUtil.getBytes(bytes));
                 }
             } finally {
@@ -165,13 +161,13 @@ public final class NettyBridge implements AutoCloseable {
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             boolean _ = connections.remove(closer);
-            over = true;
+            closed = true;
             outgoing.add(END);
             leave();
         }
 
         private void leave() {
-            far.ifPresent(NettyBridge::end);
+            remote.ifPresent(NettyBridge::end);
         }
 
         @Override
@@ -182,23 +178,23 @@ public final class NettyBridge implements AutoCloseable {
         private void inward(ChannelHandlerContext context) {
             try {
                 ByteChannel channel = open();
-                far = Optional.of(channel);
-                if (over) {
+                remote = Optional.of(channel);
+                if (closed) {
                     NettyBridge.end(channel);
                     return;
                 }
                 Thread.ofVirtual().name("bridge-out").start(() -> outward(context, channel));
-                ByteBuffer load = ByteBuffer.allocate(LOAD);
-                while (channel.read(load) >= 0) {
-                    load.flip();
-                    ChannelFuture passed = context.writeAndFlush(Unpooled.copiedBuffer(load));
+                ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+                while (channel.read(buffer) >= 0) {
+                    buffer.flip();
+                    ChannelFuture passed = context.writeAndFlush(Unpooled.copiedBuffer(buffer));
                     if (!context.channel().isWritable()) {
-                        passed.sync(); // much is under way already, as with a snapshot
+                        passed.sync(); // backpressure for large transfers such as snapshots
                     }
-                    load.clear();
+                    buffer.clear();
                 }
             } catch (Failure | IOException | RuntimeException e) {
-                // The connection is over; who waits for an answer is told by Netty.
+                // The connection is closed; Netty notifies pending callers.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
@@ -210,9 +206,9 @@ public final class NettyBridge implements AutoCloseable {
         private void outward(ChannelHandlerContext context, ByteChannel channel) {
             try {
                 for (byte[] bytes = outgoing.take(); bytes.length > 0; bytes = outgoing.take()) {
-                    ByteBuffer load = ByteBuffer.wrap(bytes);
-                    while (load.hasRemaining()) {
-                        channel.write(load);
+                    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+                    while (buffer.hasRemaining()) {
+                        channel.write(buffer);
                     }
                 }
             } catch (IOException | RuntimeException e) {

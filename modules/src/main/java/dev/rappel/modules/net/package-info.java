@@ -1,8 +1,5 @@
-/**
- * Connections through a host, for libraries that bring a network of their own.
- *
- * <p>Must not know what is spoken to, nor which module asks.
- */
+/** HTTP and Netty connections tunneled through a host.
+ * <p>Must not depend on any particular service or module. */
 @NullMarked
 package dev.rappel.modules.net;
 

@@ -12,52 +12,43 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Arguments of {@code package}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code package}. Names follow Ansible where the meaning is the same. */
 public record PackageArguments(
         @Doc(
-                        "The packages, each as `nginx` or with its version as `nginx=1.24.0-2` or"
-                                + " `nginx=1.24.*`. `*` with `state: latest`: all that are installed. `[]` with"
-                                + " `update_cache`: only the sources are asked.")
+                        "The packages, each as `nginx` or with a version as `nginx=1.24.0-2` or `nginx=1.24.*`. `*` with `state: latest` means all installed packages. `[]` with `update_cache` only refreshes the package lists.")
                 @ExampleValue("[nginx, curl]")
                 List<String> name,
         @Doc(
-                        "`present`: they are installed, in whatever version where none is named."
-                                + " `latest`: in the newest one that the host's sources have. `absent`: they"
-                                + " are not installed; what the user has changed in their configuration"
-                                + " stays.")
+                        "`present`: installed, in any version unless one is given. `latest`: the newest version in the host's repositories. `absent`: removed; modified configuration files are kept.")
                 @DefaultValue("present")
                 State state,
         @Doc(
-                        "Whether to ask the sources first what they have now. A plan does so in a folder"
-                                + " of its own, and leaves what apt knows as it is.")
+                        "Whether to refresh the package lists first. A plan does this in a temporary directory and leaves apt's cache unchanged.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean updateCache,
         @Doc(
-                        "How many seconds old may be what apt knows of its sources. Older, they are"
-                                + " asked as with `update_cache`; the other tools decide that themselves.")
+                        "The maximum age of apt's package lists in seconds; older lists are refreshed as with `update_cache`. Other package managers apply their own expiry.")
                 @ExampleValue("3600")
                 Optional<Integer> cacheValidTime,
         @Doc(
-                        "Whether packages come along that the wanted ones only recommend. Left out: as"
-                                + " the host is set up.")
+                        "Whether to install recommended packages. Default: the host's setting.")
                 @ExampleValue("false")
                 Optional<Boolean> installRecommends,
         @Doc(
-                        "With `absent`: whether the configuration goes too, also of packages that were"
-                                + " removed without it. Only apt keeps it otherwise.")
+                        "With `state: absent`, whether to also delete configuration files, including those of packages removed earlier. Only apt keeps them otherwise.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean purge,
-        @Doc("Variables for the tool that the host has, such as the proxy.")
+        @Doc("Environment variables for the package manager, such as proxy settings.")
                 @DefaultValue("{}")
                 @ExampleValue("{http_proxy: \"http://proxy:3128\"}")
                 Map<String, String> environment,
-        @Doc("How long to wait for another program that changes packages, in seconds.")
+        @Doc("How long to wait for another process to release the package lock, in seconds.")
                 @DefaultValue("60")
                 @ExampleValue("600")
                 int lockTimeout,
-        @Doc("How long the change may take.") @DefaultValue("30m") @ExampleValue("2h")
+        @Doc("The time limit for the change.") @DefaultValue("30m") @ExampleValue("2h")
                 Duration deadline) {
 
     private static final Pattern NAME =
@@ -67,14 +58,14 @@ public record PackageArguments(
         boolean some = !name.isEmpty();
         name = CommaSeparated.split(name);
         if (some && name.isEmpty()) {
-            throw new IllegalArgumentException("`name` names no package");
+            throw new IllegalArgumentException("`name` lists no package");
         }
         for (String one : name) {
             if (!one.equals("*") && !NAME.matcher(one).matches()) {
                 throw new IllegalArgumentException(
                         "`"
                                 + one
-                                + "` is not a package's name"
+                                + "` is not a valid package name"
                                 + (one.matches("@.*|.*/.*")
                                         ? ": install a file or a group of packages with `command`"
                                                 + " and `unless`"
@@ -85,25 +76,25 @@ public record PackageArguments(
             }
         }
         if (name.contains("*") && (name.size() > 1 || state != State.LATEST)) {
-            throw new IllegalArgumentException("`*` stands alone, with `state: latest`");
+            throw new IllegalArgumentException("`*` must be the only name and needs `state: latest`");
         }
         if (state != State.PRESENT && name.stream().anyMatch(one -> one.contains("="))) {
-            throw new IllegalArgumentException("a version goes with `state: present`");
+            throw new IllegalArgumentException("a version is only valid with `state: present`");
         }
         EnvironmentNames.check(environment.keySet());
         if (cacheValidTime.filter(age -> age < 0).isPresent()) {
-            throw new IllegalArgumentException("`cache_valid_time` is a number of seconds");
+            throw new IllegalArgumentException("`cache_valid_time` must be a non-negative number of seconds");
         }
         if (lockTimeout < 0 || lockTimeout > 86_400) {
             throw new IllegalArgumentException(
-                    "`lock_timeout` is a number of seconds from 0 to those of a day");
+                    "`lock_timeout` must be 0 to 86400 seconds");
         }
         if (deadline.isNegative() || deadline.isZero()) {
-            throw new IllegalArgumentException("`deadline` must be longer than nothing");
+            throw new IllegalArgumentException("`deadline` must be greater than 0");
         }
     }
 
-    /** The age in seconds from which on the host's sources are asked anew; empty for never. */
+    /** The age in seconds at which the package lists are refreshed; empty for never. */
     String staleAfter() {
         return cacheValidTime.map(age -> Integer.toString(age)).orElse(updateCache ? "0" : "");
     }
@@ -112,12 +103,11 @@ public record PackageArguments(
         return name.contains("*");
     }
 
-    /**
-     * The version that a package has once the task is done; empty for none.
-     *
-     * @param there what earlier tasks make of it
-     * @param own what this task would make of it without them
-     */
+    /** Returns the version that a package should have after this task; empty if it should be absent.
+ *
+ * @param there the change that earlier tasks make to it
+ *
+ * @param own the change that this task would make without them */
     Optional<String> wanted(PackagePlan.Changed there, Optional<PackagePlan.Changed> own) {
         Optional<String> version =
                 name.stream()
@@ -140,13 +130,13 @@ public record PackageArguments(
         if (there.after().isPresent() && !newest) {
             return there.after();
         }
-        // A package that this task does not change is the newest, or is installed for others.
+        // A package that this task does not change is already the newest, or is a dependency.
         return own.isPresent()
                 ? own.get().after()
                 : named || isAll() ? there.before().or(there::after) : there.after();
     }
 
-    /** The wanted state of the packages. */
+    /** The desired state of the packages. */
     public enum State {
         PRESENT,
         LATEST,

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 
 /** Installs, updates or removes packages. */
 public final class PackageModule implements Module<PackageArguments, PackagePlan> {
-    private static final Duration SHORT = Duration.ofMinutes(1);
-    private static final Duration LOOK = Duration.ofMinutes(10);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration SIMULATION_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String CHANGES = "changes";
     private static final String SCRIPT =
             ScriptFactory.text(PackageModule.class, "package-units.sh")
@@ -44,15 +44,16 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                             "package",
                             PackageArguments.class,
                             """
-                            Packages are installed or are not, by apt, dnf, yum or zypper, whichever the host has. \
-                            The plan has every package that changes with its versions, as the tool itself \
-                            simulates it. Nothing asks: configuration files that somebody has changed stay as they \
-                            are. Services are restarted only by their own packages; `service` with `state: started` \
-                            restarts what still runs an old program. Upgrading or removing a package that ships an \
-                            active service is guarded like a restart or a stop of that service.\
+                            Installs, upgrades or removes packages with the host's package manager: apt, dnf, \
+                            yum or zypper. The plan lists every changed package with its versions, as \
+                            simulated by the package manager. It never prompts, and modified configuration \
+                            files are kept. Services are restarted only by their own packages; `service` with \
+                            `state: started` restarts those that still run an old binary. Upgrading or \
+                            removing a package that ships an active service is guarded like a restart or a \
+                            stop of that service.\
                             """,
                             """
-                            - name: The newest openssl
+                            - name: Upgrade openssl
                               package:
                                 name: [openssl, libssl3]
                                 state: latest
@@ -72,19 +73,19 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
 
     @Override
     public ObservationMethod<PackagePlan> observe(ModuleCall<PackageArguments> call) {
-        // The sources were updated right before the change.
+        // The package lists were refreshed just before the change.
         String staleAfter = call.done().isEmpty() ? call.args().staleAfter() : "";
         if (call.args().name().isEmpty()) {
             return staleAfter.isEmpty()
                     ? new ObservationMethod.Known<>(
                             new PackagePlan(true, List.of(), Set.of(), Set.of()))
                     : new ObservationMethod.Scripted<>(
-                            script("age", SHORT, staleAfter, call, List.of())
+                            script("age", QUERY_TIMEOUT, staleAfter, call, List.of())
                                     .having(Script.Impact.NONE),
                             PackagePlan::readAge);
         }
         return new ObservationMethod.Scripted<>(
-                script("look", LOOK, staleAfter, call, call.args().name())
+                script("look", SIMULATION_TIMEOUT, staleAfter, call, call.args().name())
                         .having(Script.Impact.NONE),
                 PackagePlan::read);
     }
@@ -102,10 +103,10 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         if (args.purge()) {
             options.put("PURGE", new Value.Text("true"));
         }
-        Stream<String> words = Stream.of(what, args.state().word(), staleAfter);
+        Stream<String> parameters = Stream.of(what, args.state().word(), staleAfter);
         return new Script(
                 SCRIPT,
-                List.of(ScriptFactory.values(Stream.concat(words, packages.stream()))),
+                List.of(ScriptFactory.values(Stream.concat(parameters, packages.stream()))),
                 options,
                 deadline);
     }
@@ -122,7 +123,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                         call.args());
     }
 
-    /** Packages bring programs that do anything when they are installed. */
+    /** Maintainer scripts can change anything on the host. */
     @Override
     public boolean changesAnything(ModuleCall<PackageArguments> call, List<Act> acts) {
         return true;
@@ -173,7 +174,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<PackageArguments> call, Act act)
             throws Failure, InterruptedException {
-        awaitOthers(host, call);
+        awaitLock(host, call);
         StepRunner.run(host, "the packages were not changed", act.steps());
         return new ResultBuilder()
                 .put(
@@ -186,12 +187,12 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                 .fields();
     }
 
-    /** Only one program at a time may change packages; many hosts update themselves by a timer. */
-    private static void awaitOthers(HostAccess host, ModuleCall<PackageArguments> call)
+    /** Waits for the package lock, which automatic updates often hold. */
+    private static void awaitLock(HostAccess host, ModuleCall<PackageArguments> call)
             throws Failure, InterruptedException {
-        Duration given = Duration.ofSeconds(call.args().lockTimeout());
-        Script busy = script("busy", SHORT, "", call, List.of()).having(Script.Impact.NONE);
-        Countdown time = new Countdown(given);
+        Duration timeout = Duration.ofSeconds(call.args().lockTimeout());
+        Script busy = script("busy", QUERY_TIMEOUT, "", call, List.of()).having(Script.Impact.NONE);
+        Countdown time = new Countdown(timeout);
         while (true) {
             String holder = host.run(busy).out().strip();
 
@@ -202,13 +203,13 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                 throw Failure.of(Failure.Kind.REFUSED, "the packages were not changed")
                         .why(
                                 holder
-                                        + " is changing packages, for "
-                                        + given.toSeconds()
-                                        + "s so far")
-                        .help("wait for it to end, or give it more time with `lock_timeout`");
+                                        + " has held the package lock for at least "
+                                        + timeout.toSeconds()
+                                        + "s")
+                        .help("wait for it to finish, or raise `lock_timeout`");
             }
             host.reportProgress("waiting for " + holder + " " + time);
-            host.pause(PAUSE);
+            host.pause(POLL_INTERVAL);
         }
     }
 
@@ -218,7 +219,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             ModuleCall<PackageArguments> call,
             Change.Some<PackagePlan> change) {
         if (call.args().isAll()) {
-            return new Undo.Impossible("an update of all packages stays");
+            return new Undo.Impossible("an upgrade of all packages cannot be rolled back");
         }
         if (call.args().purge() && call.args().state() == PackageArguments.State.ABSENT) {
             return new Undo.Impossible("the packages' configuration is deleted");
@@ -228,7 +229,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
             Optional<String> old = one.before().map(version -> one.name() + "=" + version);
             if (old.filter(o -> !before.available().contains(o)).isPresent()) {
                 return new Undo.Impossible(
-                        "the host's sources no longer have " + old.get().replace("=", " "));
+                        "the host's repositories no longer have " + old.get().replace("=", " "));
             }
             boolean kept = before.configured().contains(one.name());
             back.add(

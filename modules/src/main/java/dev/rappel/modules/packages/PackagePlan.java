@@ -15,16 +15,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The packages that a host's own tool would change.
+/** The changes that the host's package manager would make.
  *
- * @param root whether the task's user may change them
- * @param changes in the tool's order
- * @param available {@code name=version} of what the host's sources still have of them
- * @param configured those that are not installed, but have left their configuration
- * @param stale whether the host's sources are to be asked, and no package is named
- * @param units the services of the packages that change
- */
+ * @param root whether the task's user may change packages
+ *
+ * @param changes in the package manager's order
+ *
+ * @param available the {@code name=version} of those packages that the repositories still offer
+ *
+ * @param configured removed packages whose configuration files remain
+ *
+ * @param stale whether the package lists need a refresh, for a task that names no package
+ *
+ * @param units the services of the changed packages */
 public record PackagePlan(
         boolean root,
         List<Changed> changes,
@@ -42,12 +45,13 @@ public record PackagePlan(
         return new PackagePlan(root, changes, available, configured, stale, predicted);
     }
 
-    /**
-     * @param before the version that is installed; empty for none
-     * @param after the version that there will be; empty for none
-     */
+    /** The change to one package.
+ *
+ * @param before the installed version; empty if not installed
+ *
+ * @param after the resulting version; empty if removed */
     public record Changed(String name, Optional<String> before, Optional<String> after) {
-        /** The change in a list of changes of several kinds. */
+        /** Formats the change for a list that mixes installs, upgrades and removals. */
         String text() {
             if (before.isEmpty()) {
                 return name + " " + after.orElse("") + " (new)";
@@ -55,13 +59,13 @@ public record PackagePlan(
             return name + " " + before.get() + " → " + after.orElse("removed");
         }
 
-        /** The package with its only version, where all in a list are new or are removed. */
+        /** Formats name and version, for a list of only installs or only removals. */
         String plain() {
             return name + " " + after.or(() -> before).orElse("");
         }
     }
 
-    /** The same after earlier tasks have changed packages; {@code args} says what is wanted. */
+    /** Returns the changes that remain for {@code args} after those of earlier tasks. */
     PackagePlan after(List<Changed> earlier, PackageArguments args) {
         Map<String, Changed> made = new LinkedHashMap<>();
         for (Changed one : earlier) {
@@ -122,7 +126,7 @@ public record PackagePlan(
 
     private static final Pattern ATTRIBUTE = Pattern.compile("([a-z-]+)=\"([^\"]*)\"");
 
-    /** The answer where no package is named. */
+    /** Parses the script's output for a task that names no package. */
     static PackagePlan readAge(ScriptResult reply) throws Failure {
         if (!reply.ok()) {
             throw refused(reply);
@@ -176,7 +180,7 @@ public record PackagePlan(
                 .with(PackageUnits.parse(rest));
     }
 
-    /** The tool's own words: of apt those after {@code E:}, of dnf those after {@code Error:}. */
+    /** Builds a failure from the package manager's error: apt's {@code E:} line or dnf's {@code Error:} line. */
     private static Failure refused(ScriptResult reply) {
         String why =
                 reply.lines().stream()
@@ -187,20 +191,20 @@ public record PackagePlan(
                         .or(() -> xmlError(reply.out()))
                         .or(() -> reply.lastLines().stream().reduce((_, last) -> last))
                         .orElse("status " + reply.status());
-        return Failure.of(Failure.Kind.FAILED, "the packages cannot be planned")
+        return Failure.of(Failure.Kind.FAILED, "cannot plan the package changes")
                 .why(why)
                 .help(
                         why.startsWith("Held packages")
                                 ? "release them first, with `apt-mark unhold NAME`"
-                                : "correct `name`, or say `update_cache: true` to ask the sources first")
+                                : "correct `name`, or set `update_cache: true` to refresh the package lists first")
                 .evidence(reply.err().lines().filter(line -> !line.contains(why)).toList());
     }
 
     private static Optional<String> xmlError(String out) {
-        Matcher said = Pattern.compile("<message type=\"error\">([^<]*)<").matcher(out);
-        return said.find()
+        Matcher matcher = Pattern.compile("<message type=\"error\">([^<]*)<").matcher(out);
+        return matcher.find()
                 ? Optional.of(
-                        said.group(1)
+                        matcher.group(1)
                                 .replace("&apos;", "'")
                                 .replace("&quot;", "\"")
                                 .replace("&amp;", "&"))
@@ -210,27 +214,23 @@ public record PackagePlan(
     private static List<Changed> apt(List<String> lines) {
         List<Changed> changes = new ArrayList<>();
         for (String line : lines) {
-            Matcher said = APT.matcher(line);
-            if (said.matches()) {
-                // Of a package that was removed before, only the configuration is left.
-                boolean rest = said.group(1).equals("Purg") && said.group(3) == null;
+            Matcher matcher = APT.matcher(line);
+            if (matcher.matches()) {
+                // A previously removed package has only its configuration left.
+                boolean rest = matcher.group(1).equals("Purg") && matcher.group(3) == null;
                 changes.add(
                         new Changed(
-                                said.group(2),
+                                matcher.group(2),
                                 rest
                                         ? Optional.of("(configuration)")
-                                        : Optional.ofNullable(said.group(3)),
-                                Optional.ofNullable(said.group(4))));
+                                        : Optional.ofNullable(matcher.group(3)),
+                                Optional.ofNullable(matcher.group(4))));
             }
         }
         return changes;
     }
 
-    /**
-     * A table with a heading for each kind of change. A long name has a line of its own, with the
-     * rest of its columns on the next one; obsoleted packages have a line below their successor,
-     * and with dnf 5 the old versions of upgraded packages too.
-     */
+    /** Parses dnf's transaction table, which has a heading for each kind of change. A long name wraps, with the remaining columns on the next line. Obsoleted packages are listed below their replacement, as are the old versions of upgraded packages in dnf 5. */
     private static List<Changed> dnf(List<String> lines, Map<String, String> installed) {
         List<Changed> changes = new ArrayList<>();
         List<Changed> replaced = new ArrayList<>();
@@ -311,7 +311,7 @@ public record PackagePlan(
         return changes;
     }
 
-    /** The attributes of each {@code solvable}, and what it is in. */
+    /** Returns the attributes of each {@code solvable} element, plus its parent element as {@code in}. */
     private static List<Map<String, String>> solvables(String xml) {
         List<Map<String, String>> found = new ArrayList<>();
         String in = "";

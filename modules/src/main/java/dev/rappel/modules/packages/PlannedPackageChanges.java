@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Packages change: the host may need a reboot afterwards, and services a restart. */
+/** The effect of changing packages, after which the host may need a reboot and services a restart. */
 public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implements Effect {
     public PlannedPackageChanges {
         changes = List.copyOf(changes);
@@ -21,7 +21,7 @@ public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implement
                 : Act.Kind.CHANGE;
     }
 
-    /** A line for each package. */
+    /** Returns one line per package. */
     List<String> lines() {
         boolean alike = kind() != Act.Kind.CHANGE;
         return changes.stream().map(change -> alike ? change.plain() : change.text()).toList();

@@ -1,4 +1,4 @@
-/** Packages of the distribution, with whatever tool the host has for them. */
+/** Manages distribution packages with the host's package manager. */
 @NullMarked
 package dev.rappel.modules.packages;
 

@@ -10,15 +10,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A talk over a connection that ends in time, also where the other side says nothing. */
+/** Runs blocking I/O on a channel with a timeout, even if the peer never responds. */
 final class ChannelTimeout {
     private ChannelTimeout() {}
 
-    /**
-     * Talks, and closes the connection afterwards.
-     *
-     * @throws SocketTimeoutException when it took longer; the connection is closed then
-     */
+    /** Runs the I/O and then closes the channel.
+ *
+ * @throws SocketTimeoutException if it takes too long */
     static <T> T talk(ByteChannel channel, Duration time, Callable<T> talk)
             throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);
@@ -27,7 +25,7 @@ final class ChannelTimeout {
             return task.get(Math.max(1, time.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             SocketTimeoutException late =
-                    new SocketTimeoutException("no answer within " + time.toMillis() + " ms");
+                    new SocketTimeoutException("no response within " + time.toMillis() + " ms");
             late.initCause(e);
             throw late;
         } catch (ExecutionException e) {
@@ -36,7 +34,7 @@ final class ChannelTimeout {
             }
             throw new IllegalStateException(e.getCause() == null ? e : e.getCause());
         } finally {
-            // Reading from a closed connection ends by itself; a thread that computes does not.
+            // Closing the channel unblocks a read, but does not stop a computation.
             thread.interrupt();
         }
     }

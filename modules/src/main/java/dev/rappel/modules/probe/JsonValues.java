@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.StreamSupport;
 
-/** Values as other programs' JSON. */
+/** Converts between playbook values and JSON. */
 final class JsonValues {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private JsonValues() {}
 
-    /** Reads a text as JSON; gives nothing where it is none. */
+    /** Parses JSON; returns {@code Value.Nothing} if the text is invalid. */
     static Value read(String text) {
         try {
             JsonNode node = MAPPER.readTree(text);
@@ -56,7 +56,7 @@ final class JsonValues {
         return node.isTextual() ? new Value.Text(node.textValue()) : new Value.Nothing();
     }
 
-    /** A value as JSON, its secrets open: for the one who has to know them. */
+    /** Serializes a value as JSON, revealing its secrets. */
     static String write(Value value) {
         return node(value).toString();
     }

@@ -12,18 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Looks at a file. */
+/** Probes a file for {@code wait_for}. */
 final class PathProbe {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
-    /** A second's worth of looks: after these a script ends, so that it can be told how it goes. */
+    /** The number of polls per script run, about one second's worth, so that progress can be reported in between. */
     static final int LOOKS = 20;
 
-    /**
-     * $1 path, $2 whether the content matters, $3 the stamp that was seen before, $4 how often to
-     * look for another one.
-     */
-    private static final String LOOK =
+    /** Polls a path. $1 path, $2 whether the content matters, $3 the previous stamp, $4 the maximum number of polls. */
+    private static final String SCRIPT =
             """
             i=0
             while :; do
@@ -50,32 +47,29 @@ final class PathProbe {
 
     private PathProbe() {}
 
-    /**
-     * @param before the stamp that was seen before; a script with several looks ends as soon as
-     *     there is another one
-     */
-    static Script script(WaitForArguments args, String before, int looks) {
+    /** Returns a script that polls until the file's stamp differs from {@code before}, at most {@code polls} times. */
+    static Script script(WaitForArguments args, String before, int polls) {
         return Script.of(
-                LOOK,
+                SCRIPT,
                 DEADLINE,
                 new Value.Text(args.path().orElseThrow()),
                 new Value.Text(args.searchRegex().isPresent() ? "yes" : "no"),
                 new Value.Text(before),
-                new Value.Whole(looks));
+                new Value.Whole(polls));
     }
 
     static ProbeResult read(WaitForArguments args, ScriptResult reply) throws Failure {
-        Map<String, String> said = NameValueParser.pairs(reply);
-        String stamp = said.getOrDefault("stamp", "");
+        Map<String, String> output = NameValueParser.pairs(reply);
+        String stamp = output.getOrDefault("stamp", "");
         if (!reply.ok() || stamp.isEmpty()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot look at " + args.path().orElseThrow())
-                    .why(reply.lastLines().stream().reduce((_, last) -> last).orElse("no answer"))
+            throw Failure.of(Failure.Kind.FAILED, "cannot inspect " + args.path().orElseThrow())
+                    .why(reply.lastLines().stream().reduce((_, last) -> last).orElse("no output"))
                     .evidence(reply.lastLines());
         }
         if (stamp.equals("hidden")) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the task's user may not look for " + args.path().orElseThrow())
+                            "the task's user may not access " + args.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
@@ -89,20 +83,20 @@ final class PathProbe {
         boolean wanted = args.state().wanted();
         Optional<Pattern> pattern = args.pattern();
         if (stamp.equals("none")) {
-            return new ProbeResult(!wanted, "it is not there", stamp);
+            return new ProbeResult(!wanted, "it does not exist", stamp);
         }
         if (pattern.isEmpty()) {
-            return new ProbeResult(wanted, "it is there", stamp);
+            return new ProbeResult(wanted, "it exists", stamp);
         }
         String text =
                 new String(
-                        Base64.getDecoder().decode(said.getOrDefault("text", "")),
+                        Base64.getDecoder().decode(output.getOrDefault("text", "")),
                         StandardCharsets.UTF_8);
         boolean found = pattern.get().matcher(text).find();
         String size =
                 stamp.equals("folder")
-                        ? "it is a folder"
-                        : "it is there with "
+                        ? "it is a directory"
+                        : "it exists with "
                                 + text.length()
                                 + (text.length() == 1 ? " character" : " characters");
         return new ProbeResult(

@@ -10,18 +10,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Looks at a port as the task's host sees it. */
+/** Probes a TCP port from the task's host. */
 final class PortProbe {
-    /** More of what a port says unasked is not read. */
-    private static final int LARGEST = 1 << 16;
+    /** The maximum number of bytes read from the server's banner. */
+    private static final int MAX_BANNER_BYTES = 1 << 16;
 
-    private static final int SHOWN = 80;
+    private static final int MAX_SHOWN_CHARS = 80;
 
     private PortProbe() {}
 
-    /**
-     * @param limit how long the look may take
-     */
+    /** Probes the port once, taking at most {@code limit}. */
     static ProbeResult look(HostAccess host, WaitForArguments args, Duration limit)
             throws Failure, InterruptedException {
         boolean wanted = args.state().wanted();
@@ -39,7 +37,7 @@ final class PortProbe {
             try {
                 channel.close();
             } catch (IOException gone) {
-                // It was open, and that is all that was asked.
+                // The port was open, which is all that matters.
             }
             return new ProbeResult(wanted, "it accepts connections", "");
         }
@@ -48,8 +46,8 @@ final class PortProbe {
 
     private static ProbeResult words(ByteChannel channel, Pattern pattern, Duration limit)
             throws InterruptedException {
-        ByteBuffer words = ByteBuffer.allocate(LARGEST);
-        String end = "and is silent then";
+        ByteBuffer words = ByteBuffer.allocate(MAX_BANNER_BYTES);
+        String end = "and then nothing more";
         try {
             boolean found =
                     ChannelTimeout.talk(
@@ -64,22 +62,22 @@ final class PortProbe {
                                 return false;
                             });
             if (found) {
-                return new ProbeResult(true, "it says what is asked for", "");
+                return new ProbeResult(true, "its output matches", "");
             }
-            end = words.hasRemaining() ? "and ends the connection then" : "and more";
+            end = words.hasRemaining() ? "and closed the connection" : "and more";
         } catch (IOException e) {
-            // The text that was received until then is still shown.
+            // The text received so far is still reported.
         }
-        String said = text(words).strip();
-        String first = said.lines().findFirst().orElse("");
-        if (first.length() > SHOWN) {
-            first = first.substring(0, SHOWN) + " …";
+        String banner = text(words).strip();
+        String first = banner.lines().findFirst().orElse("");
+        if (first.length() > MAX_SHOWN_CHARS) {
+            first = first.substring(0, MAX_SHOWN_CHARS) + " …";
         }
         return new ProbeResult(
                 false,
-                said.isEmpty()
-                        ? "it accepts connections and says nothing"
-                        : "it says \"" + first + "\" " + end,
+                banner.isEmpty()
+                        ? "it accepts connections but sends nothing"
+                        : "it sent \"" + first + "\" " + end,
                 "");
     }
 

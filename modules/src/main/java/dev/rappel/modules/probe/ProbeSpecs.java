@@ -4,7 +4,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
 
-/** The declarations of the modules that talk to what listens on a host. */
+/** The declarations of {@code wait_for} and {@code uri}. */
 public final class ProbeSpecs {
     private ProbeSpecs() {}
 
@@ -13,11 +13,11 @@ public final class ProbeSpecs {
                             "wait_for",
                             WaitForArguments.class,
                             """
-                            A port accepts connections or a file is there, or neither. It is looked at until it \
-                            is so, at least twenty times a second.\
+                            Waits until a port accepts connections or a file exists, or until the opposite. It \
+                            polls at least twenty times a second.\
                             """,
                             """
-                            - name: The service answers
+                            - name: Wait for the service
                               wait_for:
                                 port: 8080
                                 timeout: 30
@@ -26,17 +26,17 @@ public final class ProbeSpecs {
                             new DeclaredOutput(
                                     "elapsed",
                                     ValueType.Simple.DECIMAL,
-                                    "How long it took, in seconds."),
+                                    "The time waited, in seconds."),
                             new DeclaredOutput(
-                                    "state", ValueType.Simple.TEXT, "What was waited for."));
+                                    "state", ValueType.Simple.TEXT, "The state that was waited for."));
 
     public static final ModuleSpec<UriArguments> URI =
             ModuleSpec.of(
                             "uri",
                             UriArguments.class,
                             """
-                            An address answers with one of these statuses. The request goes out from the task's \
-                            host, through its SSH connection, and needs no program there.\
+                            Sends an HTTP request and checks the response status. The request is tunneled \
+                            through the SSH connection to the task's host, so no HTTP client is needed there.\
                             """,
                             """
                             - name: The service is healthy
@@ -54,15 +54,15 @@ public final class ProbeSpecs {
                             new DeclaredOutput(
                                     "content",
                                     ValueType.Simple.TEXT,
-                                    "The answer, with `return_content`."),
+                                    "The response body, with `return_content`."),
                             new DeclaredOutput(
                                     "json",
                                     ValueType.Simple.ANY,
-                                    "The answer, decoded, when it is JSON."),
+                                    "The parsed response body, if it is JSON."),
                             new DeclaredOutput(
-                                    "url", ValueType.Simple.TEXT, "The address in the end."),
+                                    "url", ValueType.Simple.TEXT, "The final URL after redirects."),
                             new DeclaredOutput(
                                     "elapsed",
                                     ValueType.Simple.DECIMAL,
-                                    "How long it took, in seconds."));
+                                    "The duration of the request in seconds."));
 }

@@ -23,39 +23,35 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Asks over HTTP/1.1, from a host, through its own connection: one request, one connection.
+/** Sends an HTTP request from a host and follows redirects, using a new connection for each request.
  *
- * @param tls asked only where the address is one of https
- * @param timeout for everything together, redirections too
- */
+ * @param tls used only for https URLs
+ *
+ * @param timeout the total time limit, including redirects */
 record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
-    private static final int REDIRECTIONS = 5;
-    private static final Set<String> ANYBODYS = Set.of("accept", "accept-language", "user-agent");
-    private static final Set<Integer> ELSEWHERE = Set.of(301, 302, 303, 307, 308);
+    private static final int MAX_REDIRECTS = 5;
+    private static final Set<String> SAFE_HEADERS = Set.of("accept", "accept-language", "user-agent");
+    private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
 
-    /** Makes what TLS needs, when it is needed. */
+    /** Creates the TLS settings lazily. */
     @FunctionalInterface
     interface Tls {
         TlsSettings client() throws Failure;
     }
 
-    /**
-     * A request.
-     *
-     * @param enough the statuses that are not followed elsewhere
-     */
+    /** An HTTP request.
+ *
+ * @param enough the statuses that count as final, even if they are redirects */
     record Request(String method, Map<String, String> headers, String body, Set<Integer> enough) {}
 
-    /** An answer, and where it is from in the end. */
+    /** A response and the URL it came from after redirects. */
     record Answered(RequestTarget target, HttpReply answer) {}
 
-    /**
-     * Asks, and follows an answer that sends a question elsewhere.
-     *
-     * @throws IOException when there is no whole answer in time, with a message for people
-     * @throws Failure when the host cannot ask, or nothing answers there
-     */
+    /** Sends the request, following redirects for GET and HEAD.
+ *
+ * @throws IOException with a user-facing message if there is no complete response in time
+ *
+ * @throws Failure if the host cannot connect to the server */
     Answered ask(RequestTarget first, Request request)
             throws Failure, IOException, InterruptedException {
         Countdown time = new Countdown(timeout);
@@ -63,35 +59,35 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
         boolean follows = request.method().equals("GET") || request.method().equals("HEAD");
         for (int i = 0; ; i++) {
-            HttpReply answer = once(target, request, headers, time);
+            HttpReply answer = sendOnce(target, request, headers, time);
             String location = answer.header("location").orElse("");
             if (!follows
-                    || !ELSEWHERE.contains(answer.status())
+                    || !REDIRECT_STATUSES.contains(answer.status())
                     || request.enough().contains(answer.status())
                     || location.isEmpty()) {
                 return new Answered(target, answer);
             }
-            if (i == REDIRECTIONS) {
-                throw new IOException("it was sent elsewhere more than " + REDIRECTIONS + " times");
+            if (i == MAX_REDIRECTS) {
+                throw new IOException("too many redirects (limit " + MAX_REDIRECTS + ")");
             }
             RequestTarget next;
             try {
                 next = target.to(location);
             } catch (IllegalArgumentException e) {
-                throw new IOException("it was sent to what is not an address of HTTP", e);
+                throw new IOException("redirected to an invalid HTTP URL", e);
             }
             if (target.tls() && !next.tls()) {
-                throw new IOException("it was sent from https to http, which nobody can trust");
+                throw new IOException("refusing an insecure redirect from https to http");
             }
             if (!target.sameServer(next)) {
-                // Any header may hold credentials, which another server must not see.
-                headers.keySet().removeIf(h -> !ANYBODYS.contains(h.toLowerCase(Locale.ROOT)));
+                // Any header may contain credentials, which must not reach another server.
+                headers.keySet().removeIf(h -> !SAFE_HEADERS.contains(h.toLowerCase(Locale.ROOT)));
             }
             target = next;
         }
     }
 
-    private HttpReply once(
+    private HttpReply sendOnce(
             RequestTarget target, Request request, Map<String, String> headers, Countdown time)
             throws Failure, IOException, InterruptedException {
         TlsSettings client = target.tls() ? tls.client() : null;
@@ -109,7 +105,7 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
     private Duration left(Countdown time) throws SocketTimeoutException {
         Duration left = time.remaining();
         if (!left.isPositive()) {
-            throw new SocketTimeoutException("no answer within " + timeout.toSeconds() + "s");
+            throw new SocketTimeoutException("no response within " + timeout.toSeconds() + "s");
         }
         return left;
     }

@@ -7,51 +7,47 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The target of a request.
+/** The target of a request.
  *
- * @param host a name or an address, without brackets
- * @param path with the query; never empty
- */
+ * @param host a host name or IP address, without brackets
+ *
+ * @param path including the query; never empty */
 record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
-    /**
-     * An authority, also one with {@code _}, where {@link URI} finds no host: Docker and Windows
-     * have such names.
-     */
+    /** Matches an authority, including names with {@code _}, which Docker and Windows use but {@link URI} rejects. */
     private static final Pattern SERVER =
             Pattern.compile("(\\[[^]]+]|[A-Za-z0-9._-]+)(?::([0-9]{0,6}))?");
 
-    /**
-     * @throws IllegalArgumentException when it is not an address of HTTP
-     */
+    /** Parses a URL.
+ *
+ * @throws IllegalArgumentException if it is not a valid http or https URL */
     static RequestTarget of(String url) {
         URI uri;
         try {
             uri = new URI(url);
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException(
-                    "`url` is not an address: " + e.getReason() + " at " + (e.getIndex() + 1), e);
+                    "`url` is not a valid URL: " + e.getReason() + " at " + (e.getIndex() + 1), e);
         }
         String scheme = uri.getScheme() == null ? "" : uri.getScheme().toLowerCase(Locale.ROOT);
         if (!scheme.equals("http") && !scheme.equals("https")) {
-            throw new IllegalArgumentException("`url` begins with `http://` or `https://`");
+            throw new IllegalArgumentException("`url` must start with `http://` or `https://`");
         }
         String authority = uri.getRawAuthority() == null ? "" : uri.getRawAuthority();
         if (authority.indexOf('@') >= 0) {
             throw new IllegalArgumentException(
-                    "`url` holds a user: say it in `headers`, as `Authorization`");
+                    "`url` must not contain a user: use an `Authorization` entry in `headers`");
         }
         Matcher server = SERVER.matcher(authority);
         if (!server.matches()) {
             throw new IllegalArgumentException(
-                    authority.isEmpty() ? "`url` names no host" : "`" + authority + "` is no host");
+                    authority.isEmpty() ? "`url` has no host" : "`" + authority + "` is not a valid host");
         }
         String host = server.group(1);
         boolean tls = scheme.equals("https");
         String written = Objects.requireNonNullElse(server.group(2), "");
         int port = written.isEmpty() ? (tls ? 443 : 80) : Integer.parseInt(written);
         if (port < 1 || port > 65535) {
-            throw new IllegalArgumentException("`url` has a port that is not 1 to 65535");
+            throw new IllegalArgumentException("the port in `url` must be 1 to 65535");
         }
         String path = uri.getRawPath() == null ? "" : uri.getRawPath();
         String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
@@ -63,17 +59,15 @@ record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
                 (path.isEmpty() ? "/" : path) + query);
     }
 
-    /** The value of the field Host. */
+    /** The value of the Host header. */
     String authority() {
         String name = host.contains(":") ? "[" + host + "]" : host;
         return port == (tls ? 443 : 80) ? name : name + ":" + port;
     }
 
-    /**
-     * The target of a redirect.
-     *
-     * @throws IllegalArgumentException when it sends us nowhere
-     */
+    /** Resolves the target of a redirect.
+ *
+ * @throws IllegalArgumentException if the location is invalid */
     RequestTarget to(String location) {
         return of(uri.resolve(location).toString());
     }

@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Arguments of {@code uri}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code uri}. Names follow Ansible where the meaning is the same. */
 public record UriArguments(
-        @Doc("The address, as the task's host can reach it: http or https.")
+        @Doc("The http or https URL, which must be reachable from the task's host.")
                 @ExampleValue("http://127.0.0.1:8080/health")
                 String url,
         @Doc(
-                        "The HTTP method. With GET and HEAD the task is a question that may be asked at"
-                                + " any time, also while a plan is made; all others change something.")
+                        "The HTTP method. GET and HEAD requests count as read-only and may be sent at any time, including during planning; other methods count as changes.")
                 @DefaultValue("GET")
                 @ExampleValue("POST")
                 String method,
@@ -27,75 +26,74 @@ public record UriArguments(
                 @DefaultValue("[200]")
                 @ExampleValue("[200, 204]")
                 List<Integer> statusCode,
-        @Doc("What is sent with the request.") @ExampleValue("{drain: true}") Optional<Value> body,
-        @Doc("How the body is written.") @DefaultValue("raw") @ExampleValue("json")
+        @Doc("The request body.") @ExampleValue("{drain: true}") Optional<Value> body,
+        @Doc("The format of the body.") @DefaultValue("raw") @ExampleValue("json")
                 BodyFormat bodyFormat,
-        @Doc("Header fields.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
+        @Doc("HTTP request headers.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
                 Map<String, String> headers,
-        @Doc("How long one request may take, in seconds.") @DefaultValue("30") @ExampleValue("5")
+        @Doc("The request timeout in seconds.") @DefaultValue("30") @ExampleValue("5")
                 int timeout,
-        @Doc("Whether the answer's text is kept in the result.") @DefaultValue("false")
+        @Doc("Whether to include the response body in the result.") @DefaultValue("false")
                 boolean returnContent,
-        @Doc("Whether the server's certificate must be valid and hold the address's name.")
+        @Doc("Whether to verify the server's certificate and host name.")
                 @DefaultValue("true")
                 boolean validateCerts,
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc("A file on this machine with the certificates to trust.")
+                @Doc("A local file with the CA certificates to trust.")
                 @ExampleValue("certs/ca.pem")
                 Optional<String> caPath,
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc("A file on this machine with our own certificate.")
+                @Doc("A local file with the client certificate.")
                 @ExampleValue("certs/client.pem")
                 Optional<String> clientCert,
         @InterpretedAs(ArgumentTextKind.FILE)
                 @Doc(
-                        "A file on this machine with the key of our own certificate; `client_cert`"
-                                + " where it is left out.")
+                        "A local file with the client's private key. Default: `client_cert`.")
                 @ExampleValue("certs/client.key")
                 Optional<String> clientKey) {
 
     private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
-    private static final Set<String> OURS =
+    private static final Set<String> RESERVED_HEADERS =
             Set.of("content-length", "transfer-encoding", "connection", "expect", "upgrade");
 
     public UriArguments {
         RequestTarget.of(url);
         if (!method.matches("[A-Z]{1,20}")) {
             throw new IllegalArgumentException(
-                    "`method` is a word in capitals, such as `GET`: `" + method + "`");
+                    "`method` must be an uppercase HTTP method such as `GET`, not `" + method + "`");
         }
         if (method.equals("CONNECT") || method.equals("TRACE")) {
-            throw new IllegalArgumentException("`" + method + "` is not a request for a page");
+            throw new IllegalArgumentException("`" + method + "` is not a supported method");
         }
         statusCode = List.copyOf(statusCode);
         if (statusCode.isEmpty() || statusCode.stream().anyMatch(s -> s < 200 || s > 599)) {
-            throw new IllegalArgumentException("`status_code` is one or more of 200 to 599");
+            throw new IllegalArgumentException("`status_code` must list one or more statuses from 200 to 599");
         }
         for (var header : headers.entrySet()) {
             String name = header.getKey();
             if (!name.matches(TOKEN) || !header.getValue().matches("[^\\x00-\\x08\\x0a-\\x1f]*")) {
-                throw new IllegalArgumentException("`" + name + "` is not a header field");
+                throw new IllegalArgumentException("`" + name + "` is not a valid header");
             }
-            if (OURS.contains(name.toLowerCase(Locale.ROOT))) {
+            if (RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 throw new IllegalArgumentException(
-                        "the header field `" + name + "` follows from the rest: leave it out");
+                        "the header `" + name + "` is managed by Rappel: remove it");
             }
         }
         if (timeout < 1 || timeout > 3600) {
-            throw new IllegalArgumentException("`timeout` is 1 to 3600 seconds");
+            throw new IllegalArgumentException("`timeout` must be 1 to 3600 seconds");
         }
         if (clientKey.isPresent() && clientCert.isEmpty()) {
-            throw new IllegalArgumentException("`client_key` belongs to a `client_cert`");
+            throw new IllegalArgumentException("`client_key` needs `client_cert`");
         }
         if (bodyFormat == BodyFormat.RAW
                 && body.isPresent()
                 && !(body.get() instanceof Value.Scalar || body.get() instanceof Value.Secret)) {
             throw new IllegalArgumentException(
-                    "a `body` that is no text needs `body_format: json`");
+                    "a `body` that is a list or a map needs `body_format: json`");
         }
     }
 
-    /** Whether it only asks, as HTTP defines it. */
+    /** Whether the method is safe (read-only) as defined by HTTP. */
     boolean asks() {
         return method.equals("GET") || method.equals("HEAD") || method.equals("OPTIONS");
     }

@@ -20,10 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Asks an address, from the task's host. What only asks is asked while looking, so that a plan
- * knows the answer too; what changes something is sent once.
- */
+/** Sends an HTTP request from the task's host. Read-only requests are sent during observation, so a plan sees the response too; other requests are sent exactly once. */
 public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> {
     @Override
     public ModuleSpec<UriArguments> spec() {
@@ -37,7 +34,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         }
         if (!call.args().asks()) {
             return new ObservationMethod.Known<>(
-                    UriResult.silent(call.args().url(), "it is not sent yet", Duration.ZERO));
+                    UriResult.silent(call.args().url(), "not sent yet", Duration.ZERO));
         }
         return new ObservationMethod.Direct<>(host -> ask(host, call));
     }
@@ -65,34 +62,34 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         }
         Act act =
                 args.asks()
-                        ? Act.quiet(Act.Kind.CHECK, subject(call), "answers " + wanted(args))
+                        ? Act.quiet(Act.Kind.CHECK, subject(call), "returns " + wanted(args))
                         : Act.quiet(Act.Kind.CHANGE, subject(call), args.method());
-        UriResult promised =
+        UriResult expected =
                 new UriResult(
                         args.statusCode().getFirst(), state.result(), Optional.empty(), List.of());
         return new Change.Some<>(
-                List.of(act), promised, Set.of("status", "content", "json", "url", "elapsed"));
+                List.of(act), expected, Set.of("status", "content", "json", "url", "elapsed"));
     }
 
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<UriArguments> call, Act act)
             throws Failure, InterruptedException {
-        UriResult sight = ask(host, call);
-        if (call.args().statusCode().contains(sight.status())) {
-            return sight.result();
+        UriResult response = ask(host, call);
+        if (call.args().statusCode().contains(response.status())) {
+            return response.result();
         }
         Failure failure =
                 Failure.of(
                         Failure.Kind.FAILED,
-                        sight.status() < 0
-                                ? subject(call) + " gives no answer"
-                                : subject(call) + " answers " + sight.status());
-        throw failure.why(sight.trouble().orElse(wanted(call.args()) + " is wanted"))
+                        response.status() < 0
+                                ? subject(call) + " did not respond"
+                                : subject(call) + " returned " + response.status());
+        throw failure.why(response.trouble().orElse("expected " + wanted(call.args())))
                 .help(
-                        sight.status() < 0
-                                ? "see that the service runs; `until`, `retries` and `delay` wait for it"
-                                : "see the service's own log, or say in `status_code` what is well")
-                .evidence(call.secret().isEmpty() ? sight.shown() : List.of());
+                        response.status() < 0
+                                ? "check that the service is running; use `until`, `retries` and `delay` to wait for it"
+                                : "check the service's log, or add the status to `status_code`")
+                .evidence(call.secret().isEmpty() ? response.shown() : List.of());
     }
 
     private static UriResult ask(HostAccess host, ModuleCall<UriArguments> call)
@@ -126,7 +123,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     private static String body(UriArguments args) {
         Value body = args.body().orElse(new Value.Text(""));
         Value open = body instanceof Value.Secret hidden ? hidden.reveal() : body;
-        // A text is sent as it is also where JSON is meant: it is JSON already then.
+        // A string is sent unchanged even with the JSON format, because it is assumed to be JSON already.
         return switch (open) {
             case Value.Text(String text) -> text;
             case Value _ when args.bodyFormat() == UriArguments.BodyFormat.JSON ->
@@ -150,9 +147,9 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         return call.args().asks()
                 ? new Undo.Nothing()
                 : new Undo.Impossible(
-                        "what a "
+                        "the effects of a "
                                 + call.args().method()
-                                + " did is not known, so it cannot be rolled back");
+                                + " request are unknown, so it cannot be rolled back");
     }
 
     @Override

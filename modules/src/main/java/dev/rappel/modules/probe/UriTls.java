@@ -15,20 +15,20 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/** The certificates of a task, read from this machine when they are needed. */
+/** Loads a task's certificates and key from local files on demand. */
 final class UriTls {
     private UriTls() {}
 
     static TlsSettings of(ModuleCall<UriArguments> call) throws Failure {
         Optional<PemReader> trusted = pem(call, "ca_path");
-        Optional<PemReader> own = pem(call, "client_cert");
-        Optional<PemReader> key = pem(call, "client_key").or(() -> own);
+        Optional<PemReader> clientCert = pem(call, "client_cert");
+        Optional<PemReader> key = pem(call, "client_key").or(() -> clientCert);
         List<X509Certificate> none = List.of();
         Optional<PrivateKey> secret =
                 key.isPresent() ? Optional.of(key.get().privateKey()) : Optional.empty();
         return TlsSettings.of(
                 trusted.isPresent() ? trusted.get().certificates() : none,
-                own.isPresent() ? own.get().certificates() : none,
+                clientCert.isPresent() ? clientCert.get().certificates() : none,
                 secret,
                 call.args().validateCerts());
     }
@@ -48,8 +48,8 @@ final class UriTls {
             }
             case FileContent.Inline(Value text, String _, long _) -> {
                 Value open = text instanceof Value.Secret hidden ? hidden.reveal() : text;
-                String words = open instanceof Value.Scalar scalar ? scalar.written() : "";
-                yield Optional.of(new PemReader(argument, words.getBytes(StandardCharsets.UTF_8)));
+                String pem = open instanceof Value.Scalar scalar ? scalar.written() : "";
+                yield Optional.of(new PemReader(argument, pem.getBytes(StandardCharsets.UTF_8)));
             }
         };
     }

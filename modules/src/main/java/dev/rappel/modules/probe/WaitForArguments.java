@@ -9,65 +9,62 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Arguments of {@code wait_for}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code wait_for}. Names follow Ansible where the meaning is the same. */
 @MutuallyExclusive(
         value = {"port", "path"},
         required = true)
 public record WaitForArguments(
-        @Doc("Whose port, as the task's host sees it.")
+        @Doc("The host to connect to, as seen from the task's host.")
                 @DefaultValue("127.0.0.1")
                 @ExampleValue("10.0.0.7")
                 String host,
         @Doc("A TCP port, 1 to 65535.") @ExampleValue("8080") Optional<Integer> port,
-        @Doc("A file on the task's host, by its absolute path.") @ExampleValue("/run/app/ready")
+        @Doc("The absolute path of a file on the task's host.") @ExampleValue("/run/app/ready")
                 Optional<String> path,
         @Doc(
-                        "`started` and `present`: the port accepts a connection, the file is there."
-                                + " `stopped` and `absent`: neither.")
+                        "`started` or `present`: the port accepts connections, or the file exists. `stopped` or `absent`: the opposite.")
                 @DefaultValue("started")
                 State state,
         @Doc(
-                        "A regular expression that the port's first words or the file must match; `^`"
-                                + " and `$` stand for the ends of a line. With `absent`, what the file"
-                                + " must not match.")
+                        "A regular expression that the port's initial output or the file must match; `^` and `$` match at line boundaries. With `absent`, the file must not match.")
                 @ExampleValue("^ready")
                 Optional<String> searchRegex,
-        @Doc("How long to wait before the task fails, in seconds, the `delay` included.")
+        @Doc("How long to wait before the task fails, in seconds, including `delay`.")
                 @DefaultValue("300")
                 @ExampleValue("30")
                 int timeout,
-        @Doc("How long to wait before the first look, in seconds.")
+        @Doc("How long to wait before the first check, in seconds.")
                 @DefaultValue("0")
                 @ExampleValue("2")
                 int delay,
-        @Doc("How long one connection may take, in seconds.") @DefaultValue("5") @ExampleValue("1")
+        @Doc("The timeout for each connection attempt, in seconds.") @DefaultValue("5") @ExampleValue("1")
                 int connectTimeout) {
 
-    private static final int LONGEST = (int) Duration.ofDays(7).toSeconds();
+    private static final int MAX_TIMEOUT_SECONDS = (int) Duration.ofDays(7).toSeconds();
 
     public WaitForArguments {
         if (port.isPresent() && (port.get() < 1 || port.get() > 65535)) {
-            throw new IllegalArgumentException("`port` is a number from 1 to 65535");
+            throw new IllegalArgumentException("`port` must be a number from 1 to 65535");
         }
         if (host.isBlank()) {
-            throw new IllegalArgumentException("`host` is a name or an address");
+            throw new IllegalArgumentException("`host` must be a host name or address");
         }
         if (path.isPresent() && (!path.get().startsWith("/") || path.get().indexOf('\0') >= 0)) {
-            throw new IllegalArgumentException("`path` begins with `/`: it is on the task's host");
+            throw new IllegalArgumentException("`path` must be an absolute path on the task's host");
         }
-        if (timeout < 1 || timeout > LONGEST) {
+        if (timeout < 1 || timeout > MAX_TIMEOUT_SECONDS) {
             throw new IllegalArgumentException(
-                    "`timeout` is a number of seconds from 1 to those of seven days");
+                    "`timeout` must be 1 to 604800 seconds (seven days)");
         }
         if (delay < 0 || delay >= timeout) {
             throw new IllegalArgumentException("`delay` must be less than `timeout`");
         }
         if (connectTimeout < 1) {
-            throw new IllegalArgumentException("`connect_timeout` is a number of seconds above 0");
+            throw new IllegalArgumentException("`connect_timeout` must be greater than 0");
         }
         if (port.isPresent() && searchRegex.isPresent() && !state.wanted()) {
             throw new IllegalArgumentException(
-                    "a port that is closed says nothing: leave `search_regex` or `state` out");
+                    "`search_regex` cannot match a closed port: remove it or `state`");
         }
         searchRegex.ifPresent(WaitForArguments::compile);
     }
@@ -77,11 +74,11 @@ public record WaitForArguments(
             return Pattern.compile(regex, Pattern.MULTILINE);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
-                    "`search_regex` is no regular expression: " + e.getDescription(), e);
+                    "`search_regex` is not a valid regular expression: " + e.getDescription(), e);
         }
     }
 
-    /** The text that has to be found. */
+    /** The compiled {@code search_regex}. */
     Optional<Pattern> pattern() {
         return searchRegex.map(WaitForArguments::compile);
     }
@@ -93,7 +90,7 @@ public record WaitForArguments(
         STOPPED,
         ABSENT;
 
-        /** Whether the port or the file has to be there. */
+        /** Whether the port must be open or the file must exist. */
         boolean wanted() {
             return this == STARTED || this == PRESENT;
         }

@@ -17,15 +17,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Waits until a port or a file is, or is not, there. */
+/** Waits for a port to open or close, or for a file to appear or disappear. */
 public final class WaitForModule implements ReadOnlyModule<WaitForArguments, WaitForModule.Waited> {
-    /** Together with the way to the host and back, not more than a twentieth of a second. */
-    private static final Duration BETWEEN = Duration.ofMillis(40);
+    /** Including the round trip to the host, gives about 20 polls per second. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
 
-    /**
-     * @param so whether it is as it has to be
-     * @param outcome what this task's own wait gave; empty before it
-     */
+    /** The state of the wait.
+ *
+ * @param so whether the condition is met
+ *
+ * @param outcome the result of this task's wait; empty before it has run */
     public record Waited(boolean so, Optional<Value.Fields> outcome) {}
 
     @Override
@@ -58,7 +59,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
             return new Change.None<>();
         }
         return new Change.Some<>(
-                List.of(Act.quiet(Act.Kind.CHECK, subject(call.args()), wish(call))),
+                List.of(Act.quiet(Act.Kind.CHECK, subject(call.args()), describeCondition(call))),
                 new Waited(true, Optional.of(outcome(call.args(), Duration.ZERO))),
                 Set.of("elapsed"));
     }
@@ -69,28 +70,28 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         WaitForArguments args = call.args();
         Countdown time = new Countdown(Duration.ofSeconds(args.timeout()));
         if (args.delay() > 0) {
-            host.reportProgress("waiting " + args.delay() + "s before the first look");
+            host.reportProgress("waiting " + args.delay() + "s before the first check");
             host.pause(Duration.ofSeconds(args.delay()));
         }
         String before = "";
         long reportedSecond = -1;
         while (true) {
 
-            ProbeResult sight = look(host, args, before, time.remaining());
-            if (sight.so()) {
+            ProbeResult probe = look(host, args, before, time.remaining());
+            if (probe.so()) {
                 return outcome(args, time.elapsed());
             }
             Duration used = time.elapsed();
             if (time.isOver()) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
-                                "waited "
+                                "timed out after "
                                         + args.timeout()
-                                        + "s in vain until "
+                                        + "s waiting until "
                                         + subject(args)
                                         + " "
-                                        + wish(call))
-                        .why(sight.seen())
+                                        + describeCondition(call))
+                        .why(probe.seen())
                         .help("if it only needs more time, raise `timeout`");
             }
             if (used.toSeconds() > reportedSecond) {
@@ -99,13 +100,13 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
                         "waiting until %s %s (%d/%ds): %s"
                                 .formatted(
                                         subject(args),
-                                        wish(call),
+                                        describeCondition(call),
                                         reportedSecond,
                                         args.timeout(),
-                                        sight.seen()));
+                                        probe.seen()));
             }
-            before = sight.stamp();
-            host.pause(BETWEEN);
+            before = probe.stamp();
+            host.pause(POLL_INTERVAL);
         }
     }
 
@@ -118,29 +119,29 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
             Duration limit = left.compareTo(one) < 0 ? left : one;
             return PortProbe.look(host, args, limit.compareTo(least) < 0 ? least : limit);
         }
-        int looks = Math.clamp(left.dividedBy(Duration.ofMillis(50)), 1, PathProbe.LOOKS);
-        return PathProbe.read(args, host.run(PathProbe.script(args, before, looks)));
+        int polls = Math.clamp(left.dividedBy(Duration.ofMillis(50)), 1, PathProbe.LOOKS);
+        return PathProbe.read(args, host.run(PathProbe.script(args, before, polls)));
     }
 
     private static String subject(WaitForArguments args) {
         return args.path().orElseGet(() -> args.host() + " port " + args.port().orElseThrow());
     }
 
-    private static String wish(ModuleCall<WaitForArguments> call) {
+    private static String describeCondition(ModuleCall<WaitForArguments> call) {
         WaitForArguments args = call.args();
         boolean wanted = args.state().wanted();
         boolean port = args.port().isPresent();
         if (args.searchRegex().isPresent()) {
             String regex =
                     call.secret().contains("search_regex")
-                            ? "what is asked"
+                            ? "the secret pattern"
                             : "`" + args.searchRegex().get() + "`";
-            return (port ? "says " : wanted ? "matches " : "does not match ") + regex;
+            return (port ? "sends " : wanted ? "matches " : "does not match ") + regex;
         }
         if (port) {
             return wanted ? "accepts connections" : "accepts no connections";
         }
-        return wanted ? "is there" : "is not there";
+        return wanted ? "exists" : "does not exist";
     }
 
     private static Value.Fields outcome(WaitForArguments args, Duration took) {

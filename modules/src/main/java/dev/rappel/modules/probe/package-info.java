@@ -1,4 +1,4 @@
-/** Waiting for, and talking to, what listens on a host. */
+/** Modules that wait for ports and files, and send HTTP requests from a host. */
 @NullMarked
 package dev.rappel.modules.probe;
 

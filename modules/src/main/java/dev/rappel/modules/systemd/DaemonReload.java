@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A task with {@code daemon_reload} and no unit. Its state is that of systemd itself. */
+/** Handles a task with {@code daemon_reload} and no unit, whose state is that of systemd itself. */
 final class DaemonReload {
-    /** What systemd and its standard generators read. */
+    /** The paths that systemd and its standard generators read. */
     private static final List<String> SOURCES =
             List.of(
                     "/etc/systemd",

@@ -2,20 +2,13 @@ package dev.rappel.modules.systemd;
 
 import java.util.Collection;
 
-/**
- * Units that go down with another one, as those that {@code Requires=} it: for scripts that have to
- * bring them back, and for whoever must know before it is stopped.
- */
+/** Finds the units that stop together with a given unit, such as those with {@code Requires=} on it, so that plans can list them and scripts can start them again. */
 public final class DependentUnits {
     private DependentUnits() {}
 
-    /**
-     * {@code dependents UNIT} prints what runs and is stopped, or restarted, when that unit is:
-     * what requires it, what requires that, and so on. Each in a line with the setting that binds
-     * it, such as {@code web.service Requires=}. {@code requiring UNIT} prints the names alone.
-     */
-    // The dependencies that pass on a stop: systemd's unit-dependency-atom.c, and transaction.c
-    // before v249, which has the same without PropagatesStopTo.
+    /** {@code dependents UNIT} prints the active units that are transitively stopped or restarted with that unit, one per line with the binding directive, such as {@code web.service Requires=}. {@code requiring UNIT} prints only the names. */
+    // The dependencies that propagate a stop are listed in systemd's unit-dependency-atom.c; before v249
+// in transaction.c, without PropagatesStopTo.
     public static final String SCRIPT =
             """
             dependents() {
@@ -55,11 +48,9 @@ public final class DependentUnits {
             requiring() { dependents "$1" | cut -d ' ' -f 1; }
             """;
 
-    /**
-     * The words after "restart" or "stop" where others go down too; empty where none does.
-     *
-     * @param dependents lines as {@code dependents} prints them
-     */
+    /** Returns the suffix for "restart" or "stop" that lists the affected units; empty if there are none.
+ *
+ * @param dependents lines as printed by {@code dependents} */
     public static String words(Collection<String> dependents) {
         return dependents.isEmpty()
                 ? ""

@@ -2,18 +2,15 @@ package dev.rappel.modules.systemd;
 
 import java.util.List;
 
-/**
- * Help for a unit that was started too often in too short a time: systemd refuses to start it by
- * hand, too, until the counter is reset. Tasks reset it by themselves.
- */
+/** Builds the hint for a unit that hit its start rate limit. systemd refuses manual starts too until the counter is reset; tasks reset it automatically. */
 public final class StartLimitHelp {
     private StartLimitHelp() {}
 
-    /** More help where systemd has given up, as the unit's journal says; else empty. */
+    /** Returns a hint if the journal shows that the start limit was hit, or else an empty string. */
     public static String help(String unit, List<String> journal) {
         return journal.stream()
                         .anyMatch(line -> line.contains("Start request repeated too quickly"))
-                ? "; systemd has given up on it, so to start it by hand: systemctl reset-failed "
+                ? "; it hit systemd's start limit, so to start it manually: systemctl reset-failed "
                         + unit
                         + " && systemctl start "
                         + unit

@@ -8,50 +8,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Arguments of {@code systemd}; Ansible's names where the meaning is Ansible's. */
+/** Arguments of {@code systemd}. Names follow Ansible where the meaning is the same. */
 public record SystemdArguments(
-        @Doc("The unit; `.service` may be left out. Required, except with `daemon_reload` alone.")
+        @Doc("The unit; `.service` may be omitted. Required, except with `daemon_reload` alone.")
                 @ExampleValue("app.service")
                 Optional<String> name,
         @Doc(
-                        "`started`: it runs, with the program and the unit that are on disk: it is"
-                                + " restarted exactly when the running process differs. `stopped`: it"
-                                + " does not run. `restarted`, `reloaded`: it is restarted or reloaded once in every run,"
-                                + " or started if it is stopped. Left out: whether it runs is not looked at.")
+                        "`started`: running from the binary and unit files on disk; it is restarted only if the running process is outdated. `stopped`: not running. `restarted`, `reloaded`: restarted or reloaded once in every run, or started if it is stopped. If omitted, the unit is neither started nor stopped.")
                 @ExampleValue("started")
                 Optional<State> state,
-        @Doc("Whether it starts with the host.") @ExampleValue("true") Optional<Boolean> enabled,
-        @Doc("Whether it cannot be started at all.") @ExampleValue("false")
+        @Doc("Whether the unit starts at boot.") @ExampleValue("true") Optional<Boolean> enabled,
+        @Doc("Whether the unit is masked, so that it cannot be started.") @ExampleValue("false")
                 Optional<Boolean> masked,
         @Doc(
-                        "Drop-in files by their names, each with its text; those that stand there and"
-                                + " are not named are left alone.")
+                        "Drop-in files, as a map from file name to content. Other existing drop-ins are left unchanged.")
                 @DefaultValue("{}")
                 @ExampleValue("{10-limits.conf: \"[Service]\\nLimitNOFILE=65536\\n\"}")
                 Map<String, String> dropIns,
         @Doc(
-                        "Files that the service reads when it starts, such as its own configuration,"
-                                + " folders of them and patterns: a change of one needs a restart, as one"
-                                + " of the unit, its drop-ins, its environment files and its program"
-                                + " does.")
+                        "Files, directories or globs that the service reads at startup, such as its configuration. A change to one of them requires a restart, like a change to the unit, its drop-ins, its environment files or its binary.")
                 @DefaultValue("[]")
                 @ExampleValue("[/etc/app/app.conf, /etc/app/conf.d]")
                 List<String> reads,
         @Doc(
-                        "With `name` it has no effect: systemd reloads its files whenever the unit needs that."
-                                + " Without `name`, `true` runs `systemctl daemon-reload`, which counts as a change"
-                                + " if unit files changed since the last one.")
+                        "Has no effect with `name`: systemd is reloaded whenever the unit needs it. Without `name`, `true` runs `systemctl daemon-reload`, which counts as a change if unit files changed since the last reload.")
                 @DefaultValue("true")
                 boolean daemonReload,
         @Doc(
-                        "How long starting or stopping may take. Left out: as long as systemd itself"
-                                + " lets the unit, by its `TimeoutStopSec` and `TimeoutStartSec`.")
+                        "How long starting or stopping may take. Default: derived from the unit's `TimeoutStopSec` and `TimeoutStartSec`.")
                 @ExampleValue("5m")
                 Optional<Duration> deadline) {
 
     public SystemdArguments {
         if (name.isPresent() && !UnitName.isValid(name.get())) {
-            throw new IllegalArgumentException("`" + name.get() + "` is not a unit's name");
+            throw new IllegalArgumentException("`" + name.get() + "` is not a valid unit name");
         }
         boolean needsUnit =
                 state.isPresent()
@@ -66,18 +56,18 @@ public record SystemdArguments(
         for (String file : dropIns.keySet()) {
             if (!file.matches("[A-Za-z0-9_@:-][A-Za-z0-9_.@:-]*\\.conf")) {
                 throw new IllegalArgumentException(
-                        "a drop-in's name ends in `.conf` and has no folder: `" + file + "`");
+                        "a drop-in's name must end in `.conf` and contain no directory: `" + file + "`");
             }
         }
         reads = List.copyOf(reads);
         for (String path : reads) {
             if (!path.startsWith("/") || path.lines().count() > 1 || path.contains("=")) {
                 throw new IllegalArgumentException(
-                        "`reads` names files by absolute paths without `=`: `" + path + "`");
+                        "`reads` must list absolute paths without `=`: `" + path + "`");
             }
         }
         if (deadline.filter(d -> d.isNegative() || d.isZero()).isPresent()) {
-            throw new IllegalArgumentException("`deadline` must be longer than nothing");
+            throw new IllegalArgumentException("`deadline` must be greater than 0");
         }
     }
 
@@ -90,7 +80,7 @@ public record SystemdArguments(
         return state.equals(Optional.of(wanted));
     }
 
-    /** The wanted state of the unit. */
+    /** The desired state of the unit. */
     public enum State {
         STARTED,
         STOPPED,

@@ -24,18 +24,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Brings a unit of systemd into the wanted state. */
+/** Brings a systemd unit into the desired state. */
 public final class SystemdModule implements Module<SystemdArguments, UnitState> {
-    private static final Duration SHORT = Duration.ofMinutes(2);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(2);
 
-    /** The digits of an InvocationID that tell two lives of a unit apart. */
-    private static final int SHOWN = 8;
+    /** The number of InvocationID digits shown to distinguish invocations. */
+    private static final int INVOCATION_ID_DIGITS = 8;
 
     private final ModuleSpec<SystemdArguments> spec;
 
-    /**
-     * @param spec one of those in {@link SystemdSpec}
-     */
+    /** Creates the module for one of the specs in {@link SystemdSpec}. */
     public SystemdModule(ModuleSpec<SystemdArguments> spec) {
         this.spec = spec;
     }
@@ -64,15 +62,13 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                                 UnitQuery.OBSERVE,
                                 parameters,
                                 UnitChangePlanner.environment(call.args()),
-                                SHORT)
+                                QUERY_TIMEOUT)
                         .having(Script.Impact.NONE);
         return new ObservationMethod.Scripted<>(
                 script, reply -> UnitStateReader.read(unit(call), reply, call));
     }
 
-    /**
-     * Applies earlier acts: a change to the files that the process is started from makes it differ.
-     */
+    /** Applies earlier acts. Changing a file that the process was started from marks the process as outdated. */
     @Override
     public UnitState predict(
             UnitState observed, ModuleCall<SystemdArguments> call, List<Act> earlier) {
@@ -102,8 +98,8 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                     || path.equals(state.get("SourcePath"))) {
                 state = withChangedUnitFile(state);
             } else if (Stream.concat(state.files().stream(), call.args().reads().stream())
-                            .anyMatch(file -> file.equals(path) || isElsewhere(file, act))
-                    || call.args().reads().stream().anyMatch(files -> isAmong(files, path))) {
+                            .anyMatch(file -> file.equals(path) || redirectsPath(file, act))
+                    || call.args().reads().stream().anyMatch(files -> matchesPath(files, path))) {
                 state = state.differs(true);
             } else if (running.isPresent()) {
                 state =
@@ -128,28 +124,22 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 .differs(true);
     }
 
-    /**
-     * Whether an act is about a link or a folder on the way to a file that then leads elsewhere or
-     * is gone. The rights of a folder, and a new one, change nothing in it.
-     */
-    private static boolean isElsewhere(String file, Act act) {
+    /** Whether an act retargets or removes a link or directory in the file's path. Creating a directory or changing its permissions does not affect the file. */
+    private static boolean redirectsPath(String file, Act act) {
         return (act.kind() == Act.Kind.REMOVE
                         || act.effects(PlannedLink.class).findAny().isPresent())
                 && (file.startsWith(act.subject() + "/") || file.startsWith(act.place() + "/"));
     }
 
-    /** Whether it is a file below a folder, or one that a pattern stands for. */
-    private static boolean isAmong(String files, String path) {
+    /** Whether the path is below the given directory or matches the given glob. */
+    private static boolean matchesPath(String files, String path) {
         return path.startsWith(files + "/")
                 || FileSystems.getDefault()
                         .getPathMatcher("glob:" + files.replaceAll("[{}\\\\]", "\\\\$0"))
                         .matches(Path.of(path));
     }
 
-    /**
-     * A service makes files when it starts, and takes others down with it, or up, that need it or
-     * that it needs.
-     */
+    /** A service may create files at startup, and starts or stops other units through its dependencies. */
     @Override
     public boolean changesAnything(ModuleCall<SystemdArguments> call, List<Act> acts) {
         return acts.stream().anyMatch(UnitChangePlanner::isAboutWhatRuns);
@@ -171,7 +161,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 call.args().name().map(UnitName::withType).orElse(act.subject())
                         + ": "
                         + act.description()
-                        + " did not succeed",
+                        + " failed",
                 act.steps());
         Optional<UnitAction> verb = UnitAction.of(act);
         if (verb.isEmpty()) {
@@ -210,11 +200,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 : Duration.ZERO;
     }
 
-    /**
-     * The main process; of a unit without one, as those of init scripts are, its life: systemd
-     * gives each start an id. A service that a socket or a timer starts may end when it has nothing
-     * to do, and come back as another process; there only a failure counts.
-     */
+    /** Identifies what is running: the main PID, or the InvocationID for a unit without a main process, such as an init script. A socket- or timer-activated service may exit when idle and return with a new PID, so for those only a failure counts. */
     @Override
     public Optional<String> process(UnitState state, ModuleCall<SystemdArguments> call) {
         if (isStarted(call) && state.onDemand()) {
@@ -234,16 +220,16 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 .map("process "::concat)
                 .or(() ->
                         Optional.of(state.get("InvocationID"))
-                                .filter(id -> id.length() > SHOWN)
+                                .filter(id -> id.length() > INVOCATION_ID_DIGITS)
                                 .map(id ->
                                         state.unit()
                                                 + " "
-                                                + id.substring(0, SHOWN)
-                                                + fallen(state)));
+                                                + id.substring(0, INVOCATION_ID_DIGITS)
+                                                + failedDependents(state)));
     }
 
-    /** Where a unit only keeps others together, they are what runs. */
-    private static String fallen(UnitState state) {
+    /** Lists the failed dependents, which do the actual work of a unit that only groups others. */
+    private static String failedDependents(UnitState state) {
         String fallen = state.get("fallen");
         return fallen.isEmpty() ? "" : " without " + fallen;
     }
@@ -273,7 +259,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
         return argumentNames.contains("state");
     }
 
-    /** The fields of the result that only the host can tell once the unit has been started. */
+    /** The result fields that are unknown until the unit has started. */
     static Set<String> later() {
         return Set.of("main_pid", "sub_state", "status");
     }

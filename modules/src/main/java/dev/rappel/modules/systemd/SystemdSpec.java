@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** The declarations of {@code systemd}, and of {@code service}, which is the same module. */
+/** The declarations of {@code systemd} and its alias {@code service}. */
 public final class SystemdSpec {
     private SystemdSpec() {}
 
-    /** The properties of systemd's that a result has by their own names. */
+    /** The systemd properties included in the result's {@code status}. */
     static final List<String> PROPERTIES =
             List.of(
                     "Id",
@@ -33,13 +33,13 @@ public final class SystemdSpec {
         new DeclaredOutput("name", ValueType.Simple.TEXT, "The unit's full name."),
         new DeclaredOutput("active_state", ValueType.Simple.TEXT, "systemd's ActiveState."),
         new DeclaredOutput("sub_state", ValueType.Simple.TEXT, "systemd's SubState."),
-        new DeclaredOutput("main_pid", ValueType.Simple.WHOLE, "The main process; 0 for none."),
-        new DeclaredOutput("enabled", ValueType.Simple.BOOL, "Whether it starts with the host."),
+        new DeclaredOutput("main_pid", ValueType.Simple.WHOLE, "The PID of the main process; 0 if there is none."),
+        new DeclaredOutput("enabled", ValueType.Simple.BOOL, "Whether the unit starts at boot."),
         new DeclaredOutput("restarted", ValueType.Simple.BOOL, "Whether this task restarted it."),
         new DeclaredOutput(
                 "status",
                 status(),
-                "systemd's own words: `" + String.join("`, `", PROPERTIES) + "`.")
+                "The unit's systemd properties: `" + String.join("`, `", PROPERTIES) + "`.")
     };
 
     public static final ModuleSpec<SystemdArguments> SYSTEMD =
@@ -47,12 +47,12 @@ public final class SystemdSpec {
                             "systemd",
                             SystemdArguments.class,
                             """
-                            A unit of systemd is in this state. `state: started` means that the running process \
-                            is the program that is on disk, started with the unit that is on disk: no handler has \
-                            to be told that something changed, and a run that was cut off loses no restart.\
+                            Manages a systemd unit. `state: started` means that the process runs the binary \
+                            and unit files that are currently on disk, so no handler needs to be notified of a \
+                            change, and an interrupted run never loses a restart.\
                             """,
                             """
-                            - name: The service runs what is installed
+                            - name: Run the installed version
                               systemd:
                                 name: app.service
                                 state: started
@@ -66,12 +66,12 @@ public final class SystemdSpec {
                             "service",
                             SystemdArguments.class,
                             """
-                            A service is in this state. It is `systemd` under another name, for playbooks that \
-                            come from Ansible: a service that runs is restarted exactly when its unit, its \
-                            program or a file in `reads` is no longer what it was started with.\
+                            An alias of `systemd`, for playbooks that come from Ansible. A running service is \
+                            restarted only if its unit, its binary or a file in `reads` has changed since it \
+                            started.\
                             """,
                             """
-                            - name: nginx runs with its present configuration
+                            - name: nginx runs with its current configuration
                               service:
                                 name: nginx
                                 state: started

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Spans of time as {@code systemctl show} writes them, such as {@code 1min 30s}. */
-// format_timespan() in systemd's time-util.c: below a minute with a fraction, else in whole parts.
+/** Parses time spans as printed by {@code systemctl show}, such as {@code 1min 30s}. */
+// See format_timespan() in systemd's time-util.c: only spans below a minute have a fraction.
 public final class SystemdTimeSpan {
     private static final Pattern PART =
             Pattern.compile("(\\d+)(?:\\.(\\d{1,6}))?(y|month|w|d|h|min|s|ms|us)(?: |$)");
 
-    /** Microseconds. */
+    /** The length of each unit in microseconds. */
     private static final Map<String, Long> UNITS =
             Map.of(
                     "y", 31_557_600_000_000L,
@@ -28,7 +28,7 @@ public final class SystemdTimeSpan {
 
     private SystemdTimeSpan() {}
 
-    /** Empty for {@code infinity}, and for what is no span of time. */
+    /** Returns empty for {@code infinity} and for invalid input. */
     public static Optional<Duration> parse(String shown) {
         Matcher part = PART.matcher(shown);
         long sum = 0;

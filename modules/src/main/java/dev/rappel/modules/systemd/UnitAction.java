@@ -4,7 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Effect;
 import java.util.Optional;
 
-/** An action on a unit, or on systemd because of it; each by {@code systemctl}'s own word. */
+/** A {@code systemctl} action on a unit, or a daemon-reload on its behalf. */
 enum UnitAction implements Effect {
     START("start"),
     RESTART("restart"),
@@ -22,22 +22,22 @@ enum UnitAction implements Effect {
         this.word = word;
     }
 
-    /** The word for {@code systemctl} and for the plan. */
+    /** The {@code systemctl} verb, which the plan also shows. */
     String word() {
         return word;
     }
 
-    /** The action of an act; empty for one that writes a drop-in. */
+    /** Returns the action of an act; empty if the act writes a drop-in. */
     static Optional<UnitAction> of(Act act) {
         return act.effects(UnitAction.class).findFirst();
     }
 
-    /** Whether it is about what runs, not about the unit's files. */
+    /** Whether the action affects the process rather than the unit's files. */
     boolean isAboutProcess() {
         return this == START || this == RESTART || this == RELOAD || this == STOP;
     }
 
-    /** Whether it makes and removes links to the unit's file. */
+    /** Whether the action creates or removes links to the unit file. */
     boolean isAboutLinks() {
         return this == ENABLE || this == DISABLE || this == MASK || this == UNMASK;
     }

@@ -19,18 +19,18 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Works out the acts for a unit. */
+/** Plans the acts that bring a unit into the desired state. */
 final class UnitChangePlanner {
-    private static final Duration SHORT = Duration.ofMinutes(2);
-    private static final String OWN = "/etc/systemd/system/";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String ADMIN_UNIT_DIRECTORY = "/etc/systemd/system/";
 
-    /** The service that runs on a socket, among what is said of the socket. */
+    /** The property of a socket unit that names its active service. */
     static final String SERVED = "served";
 
-    /** The property with systemd's complaints about a unit's files, lines parted by {@code |}. */
+    /** The property with systemd's errors about the unit's files, separated by {@code |}. */
     private static final String BAD = "bad";
 
-    /** Among what an act gives: this task has stopped the unit. */
+    /** The act result field that records that this task stopped the unit. */
     static final String STOPPED = "stopped";
 
     private UnitChangePlanner() {}
@@ -48,16 +48,16 @@ final class UnitChangePlanner {
         if (state.get("LoadState").equals("masked") && starts && !unmasks) {
             return new Change.Blocked<>(
                     state.unit() + " is masked",
-                    "say `masked: false` if it may run",
+                    "set `masked: false` to allow it to run",
                     Change.Lifted.BY_ACTS);
         }
         boolean wanted =
                 starts || args.enabled().equals(Optional.of(true)) || !args.dropIns().isEmpty();
         if (wanted && state.get("LoadState").equals("bad-setting")) {
-            String said = state.get(BAD).replace("|", "; ");
+            String errors = state.get(BAD).replace("|", "; ");
             return new Change.Blocked<>(
-                    "systemd rejects " + state.unit() + (said.isEmpty() ? "" : ": " + said),
-                    "correct the unit; `systemd-analyze verify " + state.unit() + "` tells more",
+                    "systemd rejects " + state.unit() + (errors.isEmpty() ? "" : ": " + errors),
+                    "correct the unit; `systemd-analyze verify " + state.unit() + "` shows the details",
                     Change.Lifted.BY_ACTS);
         }
         if (wanted && !state.known() && !state.get("LoadState").equals("masked")) {
@@ -67,23 +67,23 @@ final class UnitChangePlanner {
                             + " that systemd can load ("
                             + state.get("LoadState")
                             + ")",
-                    "put the unit in place in an earlier task, or correct its name",
+                    "install the unit in an earlier task, or correct its name",
                     Change.Lifted.BY_ACTS);
         }
         if (starts && !forcesRestart && state.loops().isPresent() && !state.differs()) {
             String ended = state.get("ended");
             return new Change.Blocked<>(
-                    "%s does not stay up: systemd has started it again %s times so far%s"
+                    "%s does not stay up: systemd has restarted it %s times%s"
                             .formatted(
                                     state.unit(),
                                     state.loops().get(),
                                     ended.isEmpty() ? "" : "; " + UnitProcessExit.of(ended)),
-                    "journalctl -u " + state.unit() + " tells why",
+                    "journalctl -u " + state.unit() + " shows why",
                     Change.Lifted.BY_ACTS);
         }
         if (starts && state.active() && state.hidden()) {
             return new Change.Blocked<>(
-                    "the task's user may not see what program " + state.unit() + " runs",
+                    "the task's user may not see which binary " + state.unit() + " runs",
                     "add `become: true` to the task");
         }
         if (args.enabled().equals(Optional.of(true))
@@ -91,16 +91,16 @@ final class UnitChangePlanner {
                 && !state.enabled()) {
             return new Change.Blocked<>(
                     state.unit() + " has no [Install] section: it cannot be enabled",
-                    "leave `enabled` out, or add an [Install] section to the unit",
+                    "remove `enabled`, or add an [Install] section to the unit",
                     Change.Lifted.BY_ACTS);
         }
         boolean masks =
                 args.masked().equals(Optional.of(true))
                         && !state.get("UnitFileState").startsWith("masked");
-        if (masks && state.get("FragmentPath").startsWith(OWN)) {
+        if (masks && state.get("FragmentPath").startsWith(ADMIN_UNIT_DIRECTORY)) {
             return new Change.Blocked<>(
-                    state.unit() + " cannot be masked: its own file is where the mask would be",
-                    "say `enabled: false`, or remove " + state.get("FragmentPath") + " first",
+                    state.unit() + " cannot be masked: the mask would overwrite its unit file",
+                    "set `enabled: false`, or remove " + state.get("FragmentPath") + " first",
                     Change.Lifted.BY_ACTS);
         }
         List<Act> acts = new ArrayList<>();
@@ -109,12 +109,12 @@ final class UnitChangePlanner {
         }
         Map<String, String> texts = new HashMap<>(state.dropIns());
         boolean dropIns = false;
-        for (var wish : new TreeMap<>(args.dropIns()).entrySet()) {
-            String old = state.dropIns().getOrDefault(wish.getKey(), "");
-            boolean there = state.dropIns().containsKey(wish.getKey());
-            if (!there || !old.equals(wish.getValue())) {
-                acts.add(dropIn(state, call, wish.getKey(), old, wish.getValue(), there));
-                texts.put(wish.getKey(), wish.getValue());
+        for (var dropIn : new TreeMap<>(args.dropIns()).entrySet()) {
+            String old = state.dropIns().getOrDefault(dropIn.getKey(), "");
+            boolean there = state.dropIns().containsKey(dropIn.getKey());
+            if (!there || !old.equals(dropIn.getValue())) {
+                acts.add(dropIn(state, call, dropIn.getKey(), old, dropIn.getValue(), there));
+                texts.put(dropIn.getKey(), dropIn.getValue());
                 dropIns = true;
             }
         }
@@ -123,23 +123,23 @@ final class UnitChangePlanner {
         boolean restart = (state.active() || state.starting()) && (forcesRestart || outdated);
         if (restart && !state.get(SERVED).isEmpty()) {
             return new Change.Blocked<>(
-                    "systemd restarts no socket whose service runs, as "
+                    "systemd cannot restart a socket while its service "
                             + state.get(SERVED)
-                            + " does",
+                            + " is running",
                     "stop "
                             + state.get(SERVED)
-                            + " in a task before this one, and start it in one after it",
+                            + " in an earlier task, and start it in a later one",
                     Change.Lifted.BY_ACTS);
         }
         boolean start = starts && !state.active() && !restart && !ran(state, call);
         if (start && !state.alive() && hasStarted(call)) {
             return new Change.Blocked<>(
                     state.unit()
-                            + " has ended since it was started"
+                            + " has exited since it was started"
                             + UnitProcessExit.of(state.properties())
                                     .map(exit -> ": " + exit)
                                     .orElse(""),
-                    "journalctl -u " + state.unit() + " tells why",
+                    "journalctl -u " + state.unit() + " shows why",
                     Change.Lifted.BY_ACTS);
         }
         boolean stops = args.wants(SystemdArguments.State.STOPPED) && state.alive();
@@ -149,7 +149,7 @@ final class UnitChangePlanner {
             String by = state.get("TriggeredBy").replace(" ", " or ");
             return new Change.Blocked<>(
                     by + " has started " + state.unit() + " again",
-                    "stop " + by + " in a task before this one",
+                    "stop " + by + " in an earlier task",
                     Change.Lifted.BY_ACTS);
         }
         boolean daemonReload = dropIns || state.unread();
@@ -195,25 +195,22 @@ final class UnitChangePlanner {
         if (acts.isEmpty()) {
             return new Change.None<>();
         }
-        UnitState promised = state.dropIns(texts);
+        UnitState expected = state.dropIns(texts);
         for (Act act : acts) {
-            promised = after(promised, act);
+            expected = after(expected, act);
         }
         return new Change.Some<>(
-                acts, promised, restart || start ? SystemdModule.later() : Set.of());
+                acts, expected, restart || start ? SystemdModule.later() : Set.of());
     }
 
-    /**
-     * A one-shot that does not stay active has done its work once this task has run it, and so has
-     * a service that others start on demand and that ends by itself when it is idle.
-     */
+    /** Whether the unit completed successfully after this task started it: a oneshot that does not remain active, or an on-demand service that exits when idle. */
     private static boolean ran(UnitState state, ModuleCall<SystemdArguments> call) {
         return hasStarted(call)
                 && (state.get("Type").equals("oneshot") || state.onDemand())
                 && state.get("Result").equals("success");
     }
 
-    /** Whether this task has started it, for the first time or anew. */
+    /** Whether this task has started or restarted the unit. */
     private static boolean hasStarted(ModuleCall<SystemdArguments> call) {
         return call.done()
                 .filter(d ->
@@ -225,12 +222,12 @@ final class UnitChangePlanner {
         return done.fields().containsKey(STOPPED);
     }
 
-    /** Whether it starts or stops something. */
+    /** Whether the act starts, restarts, reloads or stops a unit. */
     static boolean isAboutWhatRuns(Act act) {
         return UnitAction.of(act).filter(UnitAction::isAboutProcess).isPresent();
     }
 
-    /** The state once one of our acts is done. */
+    /** Returns the state after one of this module's acts. */
     static UnitState after(UnitState state, Act act) {
         return UnitAction.of(act).map(verb -> after(state, verb)).orElse(state);
     }
@@ -320,10 +317,10 @@ final class UnitChangePlanner {
     }
 
     static Step run(String script, Value... parameters) {
-        return new Step.Run(Script.of(script, SHORT, parameters));
+        return new Step.Run(Script.of(script, TIMEOUT, parameters));
     }
 
-    /** The environment of the scripts that look at a unit's files. */
+    /** The environment for the scripts that inspect a unit's files. */
     static SequencedMap<String, Value> environment(SystemdArguments args) {
         SequencedMap<String, Value> environment = new LinkedHashMap<>();
         if (!args.reads().isEmpty()) {

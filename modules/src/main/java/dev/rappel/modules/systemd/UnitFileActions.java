@@ -1,11 +1,7 @@
 package dev.rappel.modules.systemd;
 
-/**
- * Enables, disables, masks and unmasks units, with the way back. What {@code systemctl} does there
- * is to make and remove links, also some of other units ({@code Also=}) and some that no unit asks
- * for ({@code add-wants}, {@code link}); so its opposite word would not put back what there was,
- * and the links themselves are.
- */
+/** Scripts that enable, disable, mask and unmask units, and roll these actions back.
+ * <p>The inverse {@code systemctl} verb would not restore the previous state, because the actions also change links of other units ({@code Also=}) and links that no unit declares ({@code add-wants}, {@code link}). So the scripts record and restore the links themselves. */
 final class UnitFileActions {
     private UnitFileActions() {}
 
@@ -19,7 +15,7 @@ final class UnitFileActions {
             changed() { links | comm -3 "$note" - > "$note.changed.new" && mv -f "$note.changed.new" "$note.changed"; }
             """;
 
-    /** $1 unit, $2 enable, disable, mask or unmask. */
+    /** Runs the action and records the changed links. $1 unit, $2 enable, disable, mask or unmask. */
     static final String CHANGE =
             COMMON
                     + """
@@ -32,7 +28,7 @@ final class UnitFileActions {
                     changed
                     """;
 
-    /** $1 unit, $2 what was done to it. */
+    /** Restores the recorded links. $1 unit, $2 the action to roll back. */
     static final String BACK =
             COMMON
                     + """
@@ -52,7 +48,7 @@ final class UnitFileActions {
                     done < "$note.changed"
                     """;
 
-    /** $1 unit, $2 what was done to it. */
+    /** Deletes the record of changed links. $1 unit, $2 the action. */
     static final String FORGET =
             "rm -f \"/var/lib/rappel/links/$1.$2\" \"/var/lib/rappel/links/$1.$2.changed\"\n";
 }

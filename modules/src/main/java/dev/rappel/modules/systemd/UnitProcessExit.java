@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The end of a process of a unit.
+/** How a unit's process exited.
  *
- * @param process its part in the unit
- * @param killed whether a signal ended it
- * @param status the signal, or the exit status
- */
+ * @param process its role in the unit
+ *
+ * @param killed whether it was killed by a signal
+ *
+ * @param status the signal number or exit status */
 record UnitProcessExit(Part process, boolean killed, String status) {
-    /** The part of a process in its unit. */
+    /** The role of a process in its unit. */
     enum Part {
         MAIN("main process"),
 
-        /** A command around the main one, such as {@code ExecStartPre}, or one that forks it. */
+        /** A control process, such as {@code ExecStartPre} or the parent of a forking service. */
         CONTROL("start command");
 
         private final String word;
@@ -28,19 +28,13 @@ record UnitProcessExit(Part process, boolean killed, String status) {
         }
     }
 
-    /**
-     * The messages of systemd, in any locale, about a start that begins or is done, and about an
-     * exit; before version 240 with fewer commas.
-     */
+    /** Matches systemd's locale-independent journal messages for starts and process exits. Versions before 240 omit a comma. */
     private static final Pattern LOGGED =
             Pattern.compile(
                     "^Start(?:ing|ed) |(Main|Control) process exited, code=(exited|killed|dumped),? status=([0-9]+)",
                     Pattern.MULTILINE);
 
-    /**
-     * The last one that a unit's journal tells of. Commands that tidy up after a service, such as
-     * {@code ExecStopPost}, are not why it ended.
-     */
+    /** Returns the last exit in a unit's journal. Ignores cleanup commands such as {@code ExecStopPost}, which are not the cause. */
     static Optional<UnitProcessExit> last(List<String> journal) {
         Matcher exit = LOGGED.matcher(String.join("\n", journal));
         Optional<UnitProcessExit> last = Optional.empty();
@@ -62,9 +56,7 @@ record UnitProcessExit(Part process, boolean killed, String status) {
         return last;
     }
 
-    /**
-     * The exit in a unit's properties; empty while the process runs, and for a unit without one.
-     */
+    /** Returns the exit recorded in a unit's properties; empty if the process is running or the unit has none. */
     static Optional<UnitProcessExit> of(Map<String, String> properties) {
         String code = properties.getOrDefault("ExecMainCode", "0");
         // CLD_EXITED, CLD_KILLED and CLD_DUMPED of waitid(2).
@@ -77,18 +69,18 @@ record UnitProcessExit(Part process, boolean killed, String status) {
                 : Optional.empty();
     }
 
-    /** Parses words about a main process, such as {@code exited 3}. */
-    static UnitProcessExit of(String words) {
+    /** Parses a description of the main process's exit, such as {@code exited 3}. */
+    static UnitProcessExit of(String description) {
         return new UnitProcessExit(
                 Part.MAIN,
-                !words.startsWith("exited"),
-                words.substring(words.lastIndexOf(' ') + 1));
+                !description.startsWith("exited"),
+                description.substring(description.lastIndexOf(' ') + 1));
     }
 
     @Override
     public String toString() {
         return killed
-                ? "signal " + status + " ended its " + process.word
-                : "its " + process.word + " ended with status " + status;
+                ? "signal " + status + " killed its " + process.word
+                : "its " + process.word + " exited with status " + status;
     }
 }

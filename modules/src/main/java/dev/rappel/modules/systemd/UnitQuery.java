@@ -1,26 +1,12 @@
 package dev.rappel.modules.systemd;
 
-/**
- * The script that reads the state of a unit. Each program that is started costs a millisecond or
- * two on every host and for every task, so what a shell can do itself it does.
- */
+/** The script that reads the state of a unit. It prefers shell builtins, because each process started costs 1 to 2 ms per host and task. */
 final class UnitQuery {
     private UnitQuery() {}
 
-    /**
-     * $1 unit; READS, paths of the service's own files, one a line. {@code load} sets what systemd
-     * says, and {@code files}: the files that the unit's processes are started from, also such as
-     * are not there. How a process was started is kept below {@code /run/rappel/units} together
-     * with the InvocationID that it is true for; without it, the times of the files must tell.
-     *
-     * <p>{@code reload} is {@code yes} where systemd must read its files again for the unit, and
-     * {@code triggered} where only for what the unit starts, as a timer does.
-     *
-     * <p>{@code stamp} is what shows that a file is still the one that was hashed: its time of
-     * change, device, inode and size. The note has three parts: the InvocationID with a hash of all
-     * that the files hold, their stamps, and behind a line of its own each stamp with its file's
-     * hash.
-     */
+    /** Shared shell functions. $1 unit; READS lists the service's own files, one per line.
+ * <p>{@code load} reads the systemd properties and sets {@code files} to the files that the unit is started from, including missing ones. {@code reload} is {@code yes} if the unit needs a daemon-reload, and {@code triggered} if only a unit that it triggers does.
+ * <p>The files that a process was started from are recorded under {@code /run/rappel/units} with its InvocationID; without a record, file timestamps are used. A {@code stamp} (ctime, device, inode and size) shows that a file is unchanged since it was hashed. The record has three parts: the InvocationID with a hash of all contents, the stamps, and after a separator line each stamp with its file's hash. */
     static final String COMMON =
             UnreadUnitFiles.SCRIPT
                     + """
@@ -189,11 +175,7 @@ final class UnitQuery {
                     remember() { recall && stamps && print && keep; }
                     """;
 
-    /**
-     * Prints the units that belong to this one and have failed, each with the time of that, but for
-     * those that are about to be started again. Debian's {@code postgresql} does nothing itself,
-     * and is active whatever becomes of {@code postgresql@16-main}.
-     */
+    /** Prints this unit's failed dependents with their failure times, except those with a pending job. For example, Debian's {@code postgresql} runs nothing itself and stays active even if {@code postgresql@16-main} fails. */
     static final String FAILED_DEPENDENTS =
             """
             failed_dependents() {
@@ -211,7 +193,7 @@ final class UnitQuery {
             }
             """;
 
-    /** $1 unit, then names of drop-ins. */
+    /** Prints the state of a unit. $1 unit, then drop-in names. */
     static final String OBSERVE =
             "# How a unit is\n"
                     + COMMON

@@ -12,12 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The rollback of a unit: its files at once, its process once all files of the host are back. */
+/** Rolls back a unit: its files immediately, and its process once all files on the host are restored. */
 final class UnitRollback {
-    /**
-     * Least time for a start: what is slow is so on the way back too, and systemd has its own end.
-     */
-    private static final Duration STARTING = Duration.ofMinutes(10);
+    /** The minimum start timeout. A slow service is slow during rollback too, and systemd enforces its own limit. */
+    private static final Duration MIN_START_TIMEOUT = Duration.ofMinutes(10);
 
     private UnitRollback() {}
 
@@ -25,13 +23,13 @@ final class UnitRollback {
             UnitState before, ModuleCall<SystemdArguments> call, Change.Some<UnitState> change) {
         Value unit = new Value.Text(before.unit());
         List<Step> steps = new ArrayList<>();
-        List<Step> tidy = new ArrayList<>();
+        List<Step> cleanup = new ArrayList<>();
         for (Act act : change.acts().reversed()) {
             Optional<UnitAction> linked = UnitAction.of(act).filter(UnitAction::isAboutLinks);
             if (linked.isPresent()) {
                 Value word = new Value.Text(linked.get().word());
                 steps.add(UnitChangePlanner.run(UnitFileActions.BACK, unit, word));
-                tidy.add(UnitChangePlanner.run(UnitFileActions.FORGET, unit, word));
+                cleanup.add(UnitChangePlanner.run(UnitFileActions.FORGET, unit, word));
             } else if (act.difference().isPresent()) {
                 String path = act.subject();
                 String name = path.substring(path.lastIndexOf('/') + 1);
@@ -52,7 +50,7 @@ final class UnitRollback {
         if (change.acts().stream()
                 .flatMap(act -> act.effects(UnitAction.class))
                 .anyMatch(UnitAction.RELOAD::equals)) {
-            return new Undo.Steps(steps, List.of(UnitReload.undo(before, call.args())), tidy);
+            return new Undo.Steps(steps, List.of(UnitReload.undo(before, call.args())), cleanup);
         }
         boolean runs =
                 !before.working()
@@ -64,25 +62,22 @@ final class UnitRollback {
                                         UnitScripts.AS_BEFORE,
                                         List.of(
                                                 unit,
-                                                new Value.Text(life(before)),
+                                                new Value.Text(invocationId(before)),
                                                 new Value.Text(before.differs() ? "other" : "same"),
                                                 new Value.Text(before.get("ActiveState"))),
                                         UnitChangePlanner.environment(call.args()),
-                                        starting(before, call.args().deadline())))
+                                        startTimeout(before, call.args().deadline())))
                         : UnitChangePlanner.run(UnitScripts.RELOAD);
-        return new Undo.Steps(steps, List.of(then), tidy);
+        return new Undo.Steps(steps, List.of(then), cleanup);
     }
 
-    private static Duration starting(UnitState before, Optional<Duration> deadline) {
+    private static Duration startTimeout(UnitState before, Optional<Duration> deadline) {
         Duration time = deadline.orElseGet(() -> UnitTimeouts.of(before.properties()));
-        return time.compareTo(STARTING) < 0 ? STARTING : time;
+        return time.compareTo(MIN_START_TIMEOUT) < 0 ? MIN_START_TIMEOUT : time;
     }
 
-    /**
-     * Empty where it neither ran nor was about to. Before systemd 232 lives have no id: then it is
-     * started anew.
-     */
-    private static String life(UnitState before) {
+    /** Returns the previous InvocationID; empty if the unit was neither active nor activating. systemd before 232 has no such ID, so the unit is always restarted. */
+    private static String invocationId(UnitState before) {
         String id = before.get("InvocationID");
         boolean ran = before.active() || before.get("ActiveState").equals("activating");
         return !ran ? "" : id.isEmpty() ? "unknown" : id;

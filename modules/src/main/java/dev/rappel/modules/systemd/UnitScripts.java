@@ -1,15 +1,10 @@
 package dev.rappel.modules.systemd;
 
-/** The scripts for units; all that is asked of a unit is one round trip. */
+/** The scripts that change and watch units. Each operation takes one round trip. */
 final class UnitScripts {
     private UnitScripts() {}
 
-    /**
-     * $1 unit, $2 name, $3 text; on the way back $4 what the change wrote: a text that another one
-     * has put there since stays. One that is there keeps its owner and its rights: it may hold a
-     * password. Where the text is there already nothing is written, because the way back must not
-     * need room on the disk that the way there did not find.
-     */
+    /** Writes a drop-in. $1 unit, $2 name, $3 content; for rollback, $4 is the content that the change wrote, and a file modified since then is left alone. An existing file keeps its owner and mode, because it may contain a password. Nothing is written if the content already matches, so rollback succeeds when the change failed on a full disk. */
     static final String DROP_IN =
             """
             d=/etc/systemd/system/$1.d
@@ -31,7 +26,7 @@ final class UnitScripts {
             write "$3" && mv -f -- "$new" "$old" || { rm -f -- "$new"; exit 1; }
             """;
 
-    /** $1 unit, $2 name, $3 the text that it was made with. */
+    /** Removes a drop-in unless it was modified. $1 unit, $2 name, $3 the content it was created with. */
     static final String NO_DROP_IN =
             """
             d=/etc/systemd/system/$1.d
@@ -42,10 +37,7 @@ final class UnitScripts {
 
     static final String RELOAD = "systemctl daemon-reload\n";
 
-    /**
-     * Notes what runs and goes down with a unit, so that it can be started again where that is
-     * taken back.
-     */
+    /** Records the running dependents that stop with a unit, so that rollback can start them again. */
     private static final String DEPENDENTS =
             DependentUnits.SCRIPT
                     + """
@@ -57,17 +49,14 @@ final class UnitScripts {
                     }
                     """;
 
-    /**
-     * Notes which units had failed before, to tell those that fail when this one starts. One that
-     * has failed once more has another time of that.
-     */
+    /** Records the dependents that had already failed, to distinguish failures caused by this start. A repeated failure has a new timestamp. */
     private static final String NOTE_FAILED =
             """
             failed=/run/rappel/failed/$u
             note_failed() { mkdir -p "${failed%/*}" && failed_dependents > "$failed"; }
             """;
 
-    /** $1 unit, $2 start or restart or stop. Only asks for it; how it goes is looked at after. */
+    /** Enqueues a job without waiting for it. $1 unit, $2 start, restart or stop. */
     static final String ASK =
             "# Starts or stops a unit\n"
                     + UnitQuery.COMMON
@@ -92,11 +81,7 @@ final class UnitScripts {
                     fi
                     """;
 
-    /**
-     * $1 unit, $2 active or inactive. Looks for a second at most. A unit that is active is looked
-     * at once more after a quarter of a second, in which what it was started from is noted: had it
-     * ended meanwhile, it would not be active now, or not the same process in the same life.
-     */
+    /** Polls a unit for up to a second. $1 unit, $2 active or inactive. An active unit is checked again after 250 ms to confirm that it is still the same process and invocation; in the meantime its files are recorded. */
     static final String WATCH =
             "# Whether a unit is up and stays up, or down\n"
                     + UnitQuery.COMMON
@@ -153,13 +138,8 @@ final class UnitScripts {
                     printf '%s\\n' "$said"
                     """;
 
-    /**
-     * $1 unit, $2 how many seconds back; prints why systemd has not started the unit: the condition
-     * that is not met, or {@code requires} and the units that did not start; or nothing. A unit
-     * that nothing refers to is forgotten at once, and then only the journal tells; before systemd
-     * 250 without the condition's name.
-     */
-    // The journal's words: job_finish_and_invalidate() in systemd's job.c.
+    /** Prints why systemd did not start a unit: the unmet condition, {@code requires} and the units that did not start, or nothing. $1 unit, $2 seconds to look back. systemd unloads an unreferenced unit immediately, leaving only the journal, which before systemd 250 omits the condition's name. */
+    // The journal messages come from job_finish_and_invalidate() in systemd's job.c.
     static final String NOT_STARTED =
             """
             said=$(systemctl status --no-pager -l -n 0 -- "$1" | sed -n 's/^[^A-Za-z]*\\(.*\\) was not met$/\\1/p')
@@ -181,11 +161,7 @@ final class UnitScripts {
             printf '%s\n' "$said" | tail -n 1
             """;
 
-    /**
-     * $1 unit, $2 how many seconds back; the unit may have had several lives in that time. What
-     * says why a program could not be run is gone so soon that the journal may not know its unit,
-     * and {@code -u} would miss it.
-     */
+    /** Prints a unit's recent journal, possibly from several invocations. $1 unit, $2 seconds to look back. Avoids {@code -u}, which misses exec errors because the process exits before journald can attribute it to the unit. */
     static final String JOURNAL =
             """
             timeout 10 journalctl --sync 2>/dev/null
@@ -197,11 +173,7 @@ final class UnitScripts {
             journalctl -q --no-pager -o cat -n 20 --since "-$2s" _SYSTEMD_UNIT="$1" + UNIT="$1"
             """;
 
-    /**
-     * $1 unit, $2 InvocationID before, empty when it did not run, $3 whether what ran was what is
-     * on disk, $4 its ActiveState before. A unit that came with this run is gone again by now, and
-     * then it cannot be stopped unless it runs.
-     */
+    /** Restores a unit's run state. $1 unit, $2 the previous InvocationID (empty if it was not running), $3 whether the process matched the files on disk, $4 the previous ActiveState. A unit that this run installed has already been removed, so it can be stopped only while it is running. */
     static final String AS_BEFORE =
             "# Brings a unit back to how it ran\n"
                     + UnitQuery.COMMON

@@ -6,16 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A unit as a host has it.
+/** The state of a unit on a host.
  *
- * @param properties systemd's own, by systemd's names
- * @param differs whether what runs is not what is on disk
- * @param hidden whether we may not see what runs
- * @param files what its process is started from
- * @param dropIns those of the wanted ones that exist, with their texts
- * @param restarted whether this task restarted it
- */
+ * @param properties the systemd properties by name
+ *
+ * @param differs whether the running process is outdated relative to the files on disk
+ *
+ * @param hidden whether the task's user may not inspect the process
+ *
+ * @param files the files that the process is started from
+ *
+ * @param dropIns the contents of those requested drop-ins that exist
+ *
+ * @param restarted whether this task restarted it */
 public record UnitState(
         String unit,
         Map<String, String> properties,
@@ -24,10 +27,10 @@ public record UnitState(
         List<String> files,
         Map<String, String> dropIns,
         boolean restarted) {
-    /** Among the properties: another path of one of the files, and the file as it is named. */
+    /** The prefix of properties that map a resolved path to the name under which the unit uses the file. */
     static final String WAY = "way:";
 
-    /** Among the properties: what goes down with the unit, and the setting that binds it. */
+    /** The prefix of properties that map a dependent unit to the directive that binds it. */
     private static final String WITH = "with:";
 
     public UnitState {
@@ -45,15 +48,12 @@ public record UnitState(
         return get("Id").isEmpty() ? unit : get("Id");
     }
 
-    /**
-     * The unit's own name for the file that an act is about, whichever way links lead to it; the
-     * act's name where it is none of the unit's.
-     */
+    /** Returns the name under which the unit uses the act's file, resolving links; the act's subject if the unit does not use it. */
     String named(Act act) {
         return properties.getOrDefault(WAY + act.place(), act.subject());
     }
 
-    /** The units that are stopped or restarted with this one, as {@link DependentUnits} has it. */
+    /** The units that are stopped or restarted with this one, in the format of {@link DependentUnits}. */
     List<String> dependents() {
         return properties.entrySet().stream()
                 .filter(p -> p.getKey().startsWith(WITH))
@@ -61,7 +61,7 @@ public record UnitState(
                 .toList();
     }
 
-    /** The same once another unit does not run any more. */
+    /** Returns the state after another unit has stopped. */
     UnitState without(String other) {
         Map<String, String> left = new HashMap<>(properties);
         left.remove(WITH + other);
@@ -69,10 +69,7 @@ public record UnitState(
         return new UnitState(unit, left, differs, hidden, files, dropIns, restarted);
     }
 
-    /**
-     * The number of times that systemd has started it again by itself, where it did so until a
-     * moment ago and not only once; empty for a unit that stays up.
-     */
+    /** The restart count of a unit in a crash loop (several automatic restarts, the last one recent); empty for a stable unit. */
     Optional<String> loops() {
         return Optional.ofNullable(properties.get("loops"));
     }
@@ -81,27 +78,24 @@ public record UnitState(
         return List.of("active", "reloading", "refreshing").contains(get("ActiveState"));
     }
 
-    /**
-     * Whether its process is starting: it has read its files, and {@code systemctl start} would
-     * only wait for it.
-     */
+    /** Whether the process is starting. It has already read its files, so {@code systemctl start} would only wait for it. */
     boolean starting() {
         return get("ActiveState").equals("activating")
                 && !get("SubState").startsWith("auto-restart")
                 && !working();
     }
 
-    /** Whether it is a one-shot at its work, such as a backup: not to be broken off or repeated. */
+    /** Whether it is a running oneshot, such as a backup, which must not be interrupted or repeated. */
     boolean working() {
         return get("ActiveState").equals("activating") && get("Type").equals("oneshot");
     }
 
-    /** Whether another unit starts it when it is needed, such as a socket or a timer. */
+    /** Whether another unit, such as a socket or timer, starts it on demand. */
     boolean onDemand() {
         return !get("TriggeredBy").isEmpty();
     }
 
-    /** Whether it runs, is about to, or is on its way down. */
+    /** Whether it is active, activating or deactivating. */
     boolean alive() {
         return !List.of("inactive", "failed", "").contains(get("ActiveState"));
     }
@@ -121,13 +115,13 @@ public record UnitState(
         return get("LoadState").equals("loaded");
     }
 
-    /** A static unit starts with the host where other units want it, as most want dbus. */
+    /** A static unit counts as enabled if other units want it, as with dbus. */
     boolean enabled() {
         return List.of("enabled", "alias", "indirect", "generated").contains(get("UnitFileState"))
                 || (get("UnitFileState").equals("static") && !get("WantedBy").isEmpty());
     }
 
-    /** Whether systemd must read its files again, for the unit or for what the unit starts. */
+    /** Whether the unit, or a unit that it triggers, needs a daemon-reload. */
     boolean unread() {
         return List.of("yes", "triggered").contains(get("NeedDaemonReload"));
     }

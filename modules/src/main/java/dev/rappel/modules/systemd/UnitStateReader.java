@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what the script says of a unit. */
+/** Parses the output of {@link UnitQuery#OBSERVE}. */
 final class UnitStateReader {
-    /** The kernel's file times and its uptime are this exact, in seconds. */
-    private static final double EXACT = 0.05;
+    /** The precision of the kernel's file times and uptime, in seconds. */
+    private static final double CLOCK_TOLERANCE = 0.05;
 
     private static final Pattern TIME =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{1,9}");
@@ -26,24 +26,24 @@ final class UnitStateReader {
 
     static UnitState read(String unit, ScriptResult reply, ModuleCall<SystemdArguments> call)
             throws Failure {
-        Map<String, String> said = NameValueParser.pairs(reply);
-        if (!reply.ok() || !said.containsKey("LoadState")) {
-            throw Failure.of(Failure.Kind.FAILED, "systemd does not tell how " + unit + " is")
-                    .why("the script ended with status " + reply.status())
+        Map<String, String> output = NameValueParser.pairs(reply);
+        if (!reply.ok() || !output.containsKey("LoadState")) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot read the state of " + unit + " from systemd")
+                    .why("the script exited with status " + reply.status())
                     .evidence(reply.lastLines());
         }
         Map<String, String> properties = new HashMap<>();
         Map<String, String> dropIns = new HashMap<>();
         List<String> files = new ArrayList<>();
-        double started = started(said);
+        double started = started(output);
         boolean newer = false;
-        for (var line : said.entrySet()) {
+        for (var line : output.entrySet()) {
             if (line.getKey().startsWith("file:")) {
                 files.add(line.getKey().substring("file:".length()));
-                newer |= time(line.getValue()) > started + EXACT;
+                newer |= time(line.getValue()) > started + CLOCK_TOLERANCE;
             } else if (line.getKey().startsWith("own:")) {
-                // A link that leads elsewhere since then.
-                newer |= time(line.getValue()) > started + EXACT;
+                // A link that was retargeted since the start.
+                newer |= time(line.getValue()) > started + CLOCK_TOLERANCE;
             } else if (line.getKey().startsWith("dropin:")) {
                 dropIns.put(
                         line.getKey().substring("dropin:".length()),
@@ -57,46 +57,43 @@ final class UnitStateReader {
                 properties.put(line.getKey(), line.getValue());
             }
         }
-        if (isStale(said)) {
+        if (isStale(output)) {
             properties.put("LoadState", "loaded");
         }
-        boolean exe = said.getOrDefault("exe", "same").equals("other");
-        String note = said.getOrDefault("note", "");
-        String invocation = said.getOrDefault("InvocationID", "");
+        boolean exe = output.getOrDefault("exe", "same").equals("other");
+        String note = output.getOrDefault("note", "");
+        String invocation = output.getOrDefault("InvocationID", "");
         boolean noted = !invocation.isEmpty() && note.startsWith(invocation + " ");
         boolean differs =
                 noted
-                        ? exe || !note.endsWith(" " + said.getOrDefault("print", "?"))
-                        : exe || newer || "yes".equals(said.get("NeedDaemonReload"));
+                        ? exe || !note.endsWith(" " + output.getOrDefault("print", "?"))
+                        : exe || newer || "yes".equals(output.get("NeedDaemonReload"));
         boolean restarted = call.done().map(d -> d.fields().containsKey("restarted")).orElse(false);
         return new UnitState(
                 unit,
                 properties,
                 differs,
-                "hidden".equals(said.get("exe")),
+                "hidden".equals(output.get("exe")),
                 files,
                 dropIns,
                 restarted);
     }
 
-    /**
-     * Whether systemd does not speak of the file that lies there now: where a service failed and
-     * its file went, it looks at a new one only after a reload.
-     */
-    private static boolean isStale(Map<String, String> said) {
-        return "error".equals(said.get("LoadState"))
-                && !said.getOrDefault("file:" + said.get("FragmentPath"), "none").equals("none");
+    /** Whether systemd's state refers to an old unit file. After a failed service's file is removed, systemd sees a new one only after a daemon-reload. */
+    private static boolean isStale(Map<String, String> output) {
+        return "error".equals(output.get("LoadState"))
+                && !output.getOrDefault("file:" + output.get("FragmentPath"), "none").equals("none");
     }
 
-    /** The start of the unit's process, or of the unit where it has none. */
-    private static double started(Map<String, String> said) {
-        double now = time(said.getOrDefault("now", ""));
-        return said.containsKey("age")
-                ? now - number(said, "age") / 100
-                : now - number(said, "up") + number(said, "since") / 1_000_000;
+    /** The start time of the unit's process, or of the unit if it has none. */
+    private static double started(Map<String, String> output) {
+        double now = time(output.getOrDefault("now", ""));
+        return output.containsKey("age")
+                ? now - number(output, "age") / 100
+                : now - number(output, "up") + number(output, "since") / 1_000_000;
     }
 
-    /** Seconds since 1970; of a file's change it stands first, in UTC; 0 for no time. */
+    /** Parses the UTC timestamp at the start of a stamp into epoch seconds; 0 if there is none. */
     private static double time(String stamp) {
         Matcher time = TIME.matcher(stamp);
         if (!time.lookingAt()) {
@@ -106,8 +103,8 @@ final class UnitStateReader {
         return at.getEpochSecond() + at.getNano() / 1e9;
     }
 
-    private static double number(Map<String, String> said, String name) {
-        return number(said.getOrDefault(name, "0"));
+    private static double number(Map<String, String> output, String name) {
+        return number(output.getOrDefault(name, "0"));
     }
 
     private static double number(String text) {

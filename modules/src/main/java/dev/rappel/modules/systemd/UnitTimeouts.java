@@ -3,17 +3,17 @@ package dev.rappel.modules.systemd;
 import java.time.Duration;
 import java.util.Map;
 
-/** The time that systemd itself gives a unit to stop and start. */
+/** The stop and start timeouts that systemd applies to a unit. */
 final class UnitTimeouts {
-    /** The time for {@code infinity}: a database may read its log for hours. */
+    /** The timeout used for {@code infinity}: a database may replay its log for hours. */
     static final Duration LONG = Duration.ofDays(1);
 
-    /** systemd's own default, for units that name none. */
-    private static final Duration USUAL = Duration.ofSeconds(90);
+    /** systemd's default timeout. */
+    private static final Duration DEFAULT = Duration.ofSeconds(90);
 
     private UnitTimeouts() {}
 
-    /** Time for a stop and a start together, by the unit's properties. */
+    /** Returns the sum of the unit's stop and start timeouts. */
     static Duration of(Map<String, String> properties) {
         String any = properties.getOrDefault("TimeoutUSec", "");
         Duration stop = one(properties.getOrDefault("TimeoutStopUSec", any));
@@ -23,6 +23,6 @@ final class UnitTimeouts {
     }
 
     private static Duration one(String shown) {
-        return shown.isEmpty() ? USUAL : SystemdTimeSpan.parse(shown).orElse(LONG);
+        return shown.isEmpty() ? DEFAULT : SystemdTimeSpan.parse(shown).orElse(LONG);
     }
 }

@@ -13,23 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Looks at a unit until it has started and stays up, or has stopped. */
+/** Polls a unit until it has started and stays up, or has stopped. */
 final class UnitWatch {
-    private static final Duration ONE_LOOK = Duration.ofMinutes(1);
+    private static final Duration POLL_TIMEOUT = Duration.ofMinutes(1);
 
-    /** Begins the reason where another unit did not start. */
+    /** The prefix of the reason if a required unit did not start. */
     private static final String REQUIRES = "requires";
 
-    /** The message of systemd: older ones begin it with a capital letter. */
+    /** systemd's timeout message, which older versions capitalize. */
     private static final Pattern TIMED_OUT =
             Pattern.compile("[Ss]tart(-pre|-post)? operation timed out");
 
     private UnitWatch() {}
 
-    /**
-     * @param time started before systemd was asked for it: all that the journal says since then
-     *     belongs to it
-     */
+    /** Waits until the unit has the given ActiveState.
+ *
+ * @param time started before the job was enqueued; journal entries since then belong to this job */
     static void until(HostAccess host, SystemdArguments args, String wanted, Countdown time)
             throws Failure, InterruptedException {
         String unit = UnitChangePlanner.unit(args);
@@ -40,14 +39,14 @@ final class UnitWatch {
                                     UnitScripts.WATCH,
                                     List.of(new Value.Text(unit), new Value.Text(wanted)),
                                     UnitChangePlanner.environment(args),
-                                    ONE_LOOK));
-            Duration used = time.elapsed();
-            Map<String, String> said = NameValueParser.pairs(reply);
-            if (isThere(host, unit, wanted, said, used)) {
+                                    POLL_TIMEOUT));
+            Duration elapsed = time.elapsed();
+            Map<String, String> properties = NameValueParser.pairs(reply);
+            if (hasReached(host, unit, wanted, properties, elapsed)) {
                 return;
             }
-            Duration deadline = deadline(args, said, used);
-            if (used.compareTo(deadline) > 0) {
+            Duration deadline = deadline(args, properties, elapsed);
+            if (elapsed.compareTo(deadline) > 0) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
                                 unit
@@ -55,87 +54,82 @@ final class UnitWatch {
                                         + wanted
                                         + " after "
                                         + DurationText.print(deadline))
-                        .why("it is " + words(said))
-                        .help("give it more time with `deadline`, or see its journal")
-                        .evidence(journal(host, unit, used));
+                        .why("it is " + describeState(properties))
+                        .help("raise `deadline`, or check its journal")
+                        .evidence(journal(host, unit, elapsed));
             }
             host.reportProgress(
                     "%s is %s (%s/%ss)"
-                            .formatted(unit, words(said), used.toSeconds(), deadline.toSeconds()));
+                            .formatted(unit, describeState(properties), elapsed.toSeconds(), deadline.toSeconds()));
         }
     }
 
-    /** The state of a unit that is not there yet, and what it waits for. */
-    private static String words(Map<String, String> said) {
-        String state = said.getOrDefault("ActiveState", "unknown");
-        String busy = said.getOrDefault("busy", "").strip();
+    /** Describes the unit's current state and the jobs it is waiting for. */
+    private static String describeState(Map<String, String> properties) {
+        String state = properties.getOrDefault("ActiveState", "unknown");
+        String busy = properties.getOrDefault("busy", "").strip();
         return busy.isEmpty()
-                ? state + " (" + said.getOrDefault("SubState", "?") + ")"
-                : state + ", waiting for its turn: systemd is at " + busy.replace(" ", ", ");
+                ? state + " (" + properties.getOrDefault("SubState", "?") + ")"
+                : state + ", queued behind the jobs for " + busy.replace(" ", ", ");
     }
 
-    /**
-     * The task's own; else systemd's for the unit. What systemd lets go on after that has asked it
-     * for more time, as databases do while they read their log, or waits for another unit.
-     */
-    static Duration deadline(SystemdArguments args, Map<String, String> said, Duration used) {
-        Duration own = UnitTimeouts.of(said);
-        boolean goesOn = used.compareTo(own) > 0 && UnitState.underWay(said);
+    /** Returns the task's deadline, or else the unit's timeouts. A unit that systemd lets run past those has either extended its timeout, as databases do during log replay, or is waiting for another unit. */
+    static Duration deadline(SystemdArguments args, Map<String, String> properties, Duration elapsed) {
+        Duration own = UnitTimeouts.of(properties);
+        boolean goesOn = elapsed.compareTo(own) > 0 && UnitState.underWay(properties);
         return args.deadline().orElse(goesOn ? UnitTimeouts.LONG : own);
     }
 
-    /** Whether it has come to what is wanted; fails where it will not. */
-    private static boolean isThere(
-            HostAccess host, String unit, String wanted, Map<String, String> said, Duration used)
+    /** Whether the unit has reached the desired state. Fails if it never will. */
+    private static boolean hasReached(
+            HostAccess host, String unit, String wanted, Map<String, String> properties, Duration elapsed)
             throws Failure, InterruptedException {
-        String state = said.getOrDefault("ActiveState", "unknown");
-        String end = said.getOrDefault("end", "");
-        // One that waits for another unit is inactive too, and has a job.
+        String state = properties.getOrDefault("ActiveState", "unknown");
+        String end = properties.getOrDefault("end", "");
+        // A unit waiting for another one is also inactive, but has a job.
         boolean down = end.isEmpty() && (state.equals("inactive") || state.equals("failed"));
         if (!wanted.equals("active")) {
             return down;
         }
         if (end.isEmpty() && state.equals("active")) {
-            withDependents(host, unit, said.getOrDefault("failed", ""), used);
+            checkDependents(host, unit, properties.getOrDefault("failed", ""), elapsed);
             return true;
         }
-        if (down && state.equals("inactive") && "success".equals(said.get("Result"))) {
-            // A one-shot that has done its work, or a unit that systemd did not want to start.
-            started(host, unit, used);
+        if (down && state.equals("inactive") && "success".equals(properties.get("Result"))) {
+            // Either a completed oneshot, or a unit that systemd skipped.
+            checkStarted(host, unit, elapsed);
             return true;
         }
-        // With a job it is about to be started once more by whoever asked for that.
-        boolean again = end.isEmpty() && "auto-restart".equals(said.get("SubState"));
-        if (end.equals("died") || down || again) {
-            throw failed(host, unit, said, used);
+        // If there is a pending job, someone has requested another start.
+        boolean restarting = end.isEmpty() && "auto-restart".equals(properties.get("SubState"));
+        if (end.equals("died") || down || restarting) {
+            throw failed(host, unit, properties, elapsed);
         }
         return false;
     }
 
-    /**
-     * Fails where units did that are started with this one.
-     *
-     * @param failed their names
-     */
-    private static void withDependents(HostAccess host, String unit, String failed, Duration used)
+    /** Fails if dependents that were started with this unit have failed.
+ *
+ * @param failed their space-separated names */
+    private static void checkDependents(HostAccess host, String unit, String failed, Duration elapsed)
             throws Failure, InterruptedException {
         if (!failed.isBlank()) {
             String first = failed.split(" ", 2)[0];
             throw Failure.of(
                             Failure.Kind.FAILED,
                             failed.replace(" ", ", ") + " failed when " + unit + " was started")
-                    .why(unit + " is active, but they belong together")
+                    .why(unit + " is active, but its dependent units are not")
                     .help("journalctl -u " + first)
-                    .evidence(journal(host, first, used));
+                    .evidence(journal(host, first, elapsed));
         }
     }
 
-    /** Fails where systemd has not started the unit at all. */
-    private static void started(HostAccess host, String unit, Duration used)
+    /** Fails if systemd skipped starting the unit. */
+    private static void checkStarted(HostAccess host, String unit, Duration elapsed)
             throws Failure, InterruptedException {
-        Value since = new Value.Whole(used.toSeconds() + 2);
+        Value since = new Value.Whole(elapsed.toSeconds() + 2);
         String reason =
-                host.run(Script.of(UnitScripts.NOT_STARTED, ONE_LOOK, new Value.Text(unit), since))
+                host.run(Script.of(UnitScripts.NOT_STARTED, POLL_TIMEOUT, new Value.Text(unit), since))
                         .out()
                         .strip();
         if (reason.isEmpty()) {
@@ -149,30 +143,29 @@ final class UnitWatch {
         }
         throw failure.why(reason + " in the unit is not met")
                 .help(
-                        "see to what the unit asks for in a task before this one, or take the"
-                                + " condition out");
+                        "satisfy the condition in an earlier task, or remove it from the unit");
     }
 
     private static Failure failed(
-            HostAccess host, String unit, Map<String, String> said, Duration used)
+            HostAccess host, String unit, Map<String, String> properties, Duration elapsed)
             throws Failure, InterruptedException {
-        List<String> journal = journal(host, unit, used);
-        if ("timeout".equals(said.get("Result"))
+        List<String> journal = journal(host, unit, elapsed);
+        if ("timeout".equals(properties.get("Result"))
                 || journal.stream().anyMatch(line -> TIMED_OUT.matcher(line).find())) {
-            String given = said.getOrDefault("TimeoutStartUSec", "");
-            throw Failure.of(Failure.Kind.FAILED, unit + " has not started in time")
+            String given = properties.getOrDefault("TimeoutStartUSec", "");
+            throw Failure.of(Failure.Kind.FAILED, unit + " did not start in time")
                     .why(
                             "systemd stopped it after its TimeoutStartSec"
                                     + (given.isEmpty() ? "" : ", " + given))
                     .help(
-                            "journalctl -u %s tells what it waited for; if it only needs longer, raise TimeoutStartSec in the unit or with `drop_ins`"
+                            "journalctl -u %s shows what it waited for; if it only needs more time, raise TimeoutStartSec in the unit or with `drop_ins`"
                                     .formatted(unit))
                     .evidence(journal);
         }
-        // Where systemd has started it again already, only the journal tells how it ended.
+        // If systemd has already restarted it, only the journal records the exit.
         UnitProcessExit exit =
                 UnitProcessExit.last(journal)
-                        .or(() -> UnitProcessExit.of(said))
+                        .or(() -> UnitProcessExit.of(properties))
                         .orElse(new UnitProcessExit(UnitProcessExit.Part.MAIN, false, "0"));
         boolean unrunnable = !exit.killed() && exit.status().equals("203");
         String how = exit + (unrunnable ? ": " + unrunnable(journal) : "");
@@ -182,7 +175,7 @@ final class UnitWatch {
                 .evidence(journal);
     }
 
-    /** The message of systemd about a program that it could not start. */
+    /** Returns systemd's message about a binary that it could not execute. */
     private static String unrunnable(List<String> journal) {
         return journal.stream()
                 .filter(line ->
@@ -193,14 +186,14 @@ final class UnitWatch {
                 .orElse("systemd cannot run it");
     }
 
-    private static List<String> journal(HostAccess host, String unit, Duration used)
+    private static List<String> journal(HostAccess host, String unit, Duration elapsed)
             throws Failure, InterruptedException {
         return host.run(
                         Script.of(
                                 UnitScripts.JOURNAL,
-                                ONE_LOOK,
+                                POLL_TIMEOUT,
                                 new Value.Text(unit),
-                                new Value.Whole(used.toSeconds() + 2)))
+                                new Value.Whole(elapsed.toSeconds() + 2)))
                 .lastLines();
     }
 }

@@ -1,4 +1,4 @@
-/** Units of systemd. */
+/** Manages systemd units. */
 @NullMarked
 package dev.rappel.modules.systemd;
 

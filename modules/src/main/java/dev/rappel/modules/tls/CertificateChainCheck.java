@@ -14,18 +14,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Tells whether a certificate comes from an authority. */
+/** Checks whether a certificate chains to a trusted CA. */
 public final class CertificateChainCheck {
     private static final String ANY_USAGE = "2.5.29.37.0";
     private static final int KEY_CERT_SIGN = 5;
 
     private CertificateChainCheck() {}
 
-    /**
-     * Whether one of the authorities confirms a certificate now, on whatever way there is.
-     *
-     * @param chain the certificate, and others after it, of which some may lead to its authority
-     */
+    /** Whether any currently valid path leads from the certificate to a trusted CA.
+ *
+ * @param chain the certificate, followed by possible intermediates */
     public static boolean of(List<X509Certificate> chain, Collection<X509Certificate> trusted) {
         if (trusted.contains(chain.getFirst())) {
             return true;
@@ -38,8 +36,8 @@ public final class CertificateChainCheck {
         try {
             X509CertSelector wanted = new X509CertSelector();
             wanted.setCertificate(chain.getFirst());
-            // By name and key alone, as Go: given whole, a plain one (X.509 v1) must outlive
-            // what it signed, and a renewed one must have its old number.
+            // Anchor by name and key only, as Go does. With a full certificate, Java requires an X.509 v1 CA to
+// outlive what it signed, and a renewed CA to keep its serial number.
             PKIXBuilderParameters parameters =
                     new PKIXBuilderParameters(
                             authorities.stream()
@@ -60,10 +58,7 @@ public final class CertificateChainCheck {
         }
     }
 
-    /**
-     * The same, with a path on which every certificate permits an extended key usage, as Go
-     * requires.
-     */
+    /** Like {@link #of(List, Collection)}, but every certificate in the path must permit the extended key usage, as Go requires. */
     public static boolean of(
             List<X509Certificate> chain, Collection<X509Certificate> trusted, String usage) {
         return permits(chain.getFirst(), usage)
@@ -82,7 +77,7 @@ public final class CertificateChainCheck {
         }
     }
 
-    /** Go checks the dates and constraints of a root; Java takes a trust anchor as it is. */
+    /** Go checks the validity period and constraints of a root, whereas Java accepts any trust anchor. */
     private static boolean canSign(X509Certificate ca) {
         Instant now = Instant.now();
         boolean[] keyUsage = ca.getKeyUsage();

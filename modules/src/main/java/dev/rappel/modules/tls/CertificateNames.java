@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The host names and addresses that a certificate is for (RFC 5280, subjectAltName). */
+/** The host names and IP addresses in a certificate's subjectAltName (RFC 5280). */
 public record CertificateNames(List<String> names) {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
@@ -16,7 +16,7 @@ public record CertificateNames(List<String> names) {
         names = List.copyOf(names);
     }
 
-    /** The names of a certificate; none where it has none, or where they cannot be read. */
+    /** Returns a certificate's names; none if they are missing or cannot be parsed. */
     public static CertificateNames of(X509Certificate certificate) {
         List<String> names = new ArrayList<>();
         try {
@@ -34,15 +34,12 @@ public record CertificateNames(List<String> names) {
         return new CertificateNames(names);
     }
 
-    /** Whether the certificate is for a host name or address. */
+    /** Whether the certificate is valid for a host name or address. */
     public boolean has(String wanted) {
         return names.stream().anyMatch(name -> covers(name, wanted));
     }
 
-    /**
-     * The wanted name where the certificate is for it, else one that it is for. Java confirms no
-     * name with an underscore (javax.net.ssl.SNIHostName).
-     */
+    /** Returns the given name if the certificate covers it, or else another of its names. Skips names with an underscore, which Java cannot verify (javax.net.ssl.SNIHostName). */
     public String nearest(String wanted) {
         return has(wanted) && !wanted.contains("_")
                 ? wanted
@@ -60,7 +57,7 @@ public record CertificateNames(List<String> names) {
         return name.equalsIgnoreCase(wanted) || isSameAddress(name, wanted);
     }
 
-    /** An IPv6 address is written in several ways. */
+    /** An IPv6 address has several textual forms. */
     private static boolean isSameAddress(String name, String wanted) {
         try {
             return InetAddress.ofLiteral(name).equals(InetAddress.ofLiteral(wanted));

@@ -8,22 +8,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A certificate that has run out, or is about to.
+/** A certificate that has expired or is about to.
  *
- * @param file where it is, for messages
- * @param subject whom it is for, as it says itself
- * @param end its last moment
- * @param hasEnded whether that is over
- */
+ * @param file its file, for messages
+ *
+ * @param subject its subject name
+ *
+ * @param end its expiry time
+ *
+ * @param hasEnded whether it has expired */
 public record ExpiringCertificate(String file, String subject, Instant end, boolean hasEnded) {
-    /**
-     * The first one to end of a file's certificates; empty where all are good for longer. Of the
-     * authorities in one file those that ran out are left there without harm, as long as another
-     * one of the same name goes on.
-     *
-     * @param within how much longer
-     */
+    /** Returns the certificate in the file that expires first, if it does so within the given period. Ignores one that is superseded by a later certificate with the same subject, as in a CA bundle. */
     public static Optional<ExpiringCertificate> of(PemReader file, Instant now, Duration within)
             throws Failure {
         List<X509Certificate> all = file.certificates();
@@ -51,6 +46,6 @@ public record ExpiringCertificate(String file, String subject, Instant end, bool
 
     @Override
     public String toString() {
-        return file + (hasEnded ? " ran out at " : " runs out at ") + end + " (" + subject + ")";
+        return file + (hasEnded ? " expired at " : " expires at ") + end + " (" + subject + ")";
     }
 }

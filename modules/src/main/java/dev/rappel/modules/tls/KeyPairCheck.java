@@ -5,13 +5,13 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 
-/** Tells whether a private key belongs to a certificate: what the one signs the other confirms. */
+/** Checks that a private key matches a certificate by signing and verifying test data. */
 public final class KeyPairCheck {
-    private static final byte[] WORDS = {1, 2, 3, 4};
+    private static final byte[] TEST_DATA = {1, 2, 3, 4};
 
     private KeyPairCheck() {}
 
-    /** Whether the two belong together. */
+    /** Whether the private key matches the public key. */
     public static boolean of(PrivateKey key, PublicKey certified) {
         String kind = certified.getAlgorithm();
         if (!kind.equals(key.getAlgorithm())) {
@@ -27,18 +27,18 @@ public final class KeyPairCheck {
         try {
             Signature signature = Signature.getInstance(algorithm);
             signature.initSign(key);
-            signature.update(WORDS);
+            signature.update(TEST_DATA);
             signed = signature.sign();
         } catch (GeneralSecurityException e) {
-            return true; // a key that Java cannot use, and others may
+            return true; // Java cannot use this key, but the server may
         }
         try {
             Signature signature = Signature.getInstance(algorithm);
             signature.initVerify(certified);
-            signature.update(WORDS);
+            signature.update(TEST_DATA);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
-            return false; // such as one of another curve
+            return false; // for example, a key on a different curve
         }
     }
 }

@@ -19,29 +19,27 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 
-/**
- * A PEM text of certificates or of a private key, in any form that servers accept: PKCS#8, PKCS#1
- * and SEC1.
+/** Parses PEM certificates and private keys, in the formats that servers accept: PKCS#8, PKCS#1 and SEC1.
  *
- * @param name where it is from, for messages
- * @param text the whole file; never shown
- */
+ * @param name the source, for messages
+ *
+ * @param text the file's content; never shown */
 public record PemReader(String name, String text) {
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?ms)^-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----");
 
-    /** Reads a file. */
+    /** Creates a reader for a file's bytes. */
     public PemReader(String name, byte[] bytes) {
         this(name, new String(bytes, StandardCharsets.ISO_8859_1));
     }
 
-    /** Never what is in it. */
+    /** Returns only the name, because the content may be secret. */
     @Override
     public String toString() {
         return name;
     }
 
-    /** All certificates in it, at least one. */
+    /** Returns all certificates; fails if there are none. */
     public List<X509Certificate> certificates() throws Failure {
         try {
             List<X509Certificate> found =
@@ -54,15 +52,15 @@ public record PemReader(String name, String text) {
                             .map(X509Certificate.class::cast)
                             .toList();
             if (found.isEmpty()) {
-                throw unusable("there is no certificate in it");
+                throw unusable("it contains no certificate");
             }
             return found;
         } catch (CertificateException e) {
-            throw unusable("it is not a PEM file of certificates").cause(e);
+            throw unusable("it is not a PEM certificate file").cause(e);
         }
     }
 
-    /** The text without other blocks, such as a key, which Go skips and Java does not. */
+    /** Returns only the certificate blocks. Go skips other blocks, such as a key, but Java does not. */
     private String certificateBlocks() {
         String blocks =
                 CERTIFICATE
@@ -73,11 +71,11 @@ public record PemReader(String name, String text) {
         return blocks.isEmpty() ? text : blocks;
     }
 
-    /** The first private key in it. */
+    /** Returns the first private key. */
     public PrivateKey privateKey() throws Failure {
         if (text.contains("ENCRYPTED")) {
-            throw unusable("the key in it is encrypted")
-                    .help("write it without a passphrase: openssl pkey -in FILE -out plain.key");
+            throw unusable("its private key is encrypted")
+                    .help("remove the passphrase: openssl pkey -in FILE -out plain.key");
         }
         try (PEMParser blocks = new PEMParser(new StringReader(text))) {
             for (Object block = blocks.readObject(); block != null; block = blocks.readObject()) {
@@ -88,14 +86,14 @@ public record PemReader(String name, String text) {
                     case PEMKeyPair pair -> {
                         return decode(pair.getPrivateKeyInfo());
                     }
-                    default -> {} // old openssl puts a block EC PARAMETERS before the key
+                    default -> {} // old openssl versions write an EC PARAMETERS block before the key
                 }
             }
         } catch (IOException | RuntimeException e) {
-            // The parser's own words may hold parts of the key.
-            throw unusable("its private key is damaged");
+            // The parser's message may contain parts of the key.
+            throw unusable("its private key is corrupt");
         }
-        throw unusable("there is no private key in it");
+        throw unusable("it contains no private key");
     }
 
     private PrivateKey decode(PrivateKeyInfo key) throws Failure, IOException {
@@ -104,10 +102,10 @@ public record PemReader(String name, String text) {
             try {
                 return KeyFactory.getInstance(kind).generatePrivate(pkcs8);
             } catch (GeneralSecurityException e) {
-                // The next kind; what is of no kind is told below.
+                // Try the next algorithm.
             }
         }
-        throw unusable("its private key is damaged, or neither RSA nor EC nor Ed25519");
+        throw unusable("its private key is corrupt, or not RSA, EC or Ed25519");
     }
 
     private Failure unusable(String why) {

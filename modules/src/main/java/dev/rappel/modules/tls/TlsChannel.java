@@ -8,14 +8,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-/**
- * TLS over a connection, for one thread that waits for what it reads.
- *
- * <p>A connection that ends without TLS's own farewell is a failure: what was read may be cut
- * short.
- */
+/** Blocking TLS over a channel, for use by one thread at a time.
+ * <p>EOF without a close_notify alert is an error, because the data may be truncated. */
 public final class TlsChannel implements ByteChannel {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final ByteChannel raw;
     private final SSLEngine engine;
@@ -32,20 +28,20 @@ public final class TlsChannel implements ByteChannel {
         this.plain = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
     }
 
-    /** Shakes hands over a connection; the caller closes that one when this fails. */
+    /** Performs the handshake. If it fails, the caller must close the underlying channel. */
     public static TlsChannel over(ByteChannel raw, SSLEngine engine) throws IOException {
         TlsChannel channel = new TlsChannel(raw, engine);
         engine.beginHandshake();
-        while (channel.shake()) {
+        while (channel.advanceHandshake()) {
             if (!channel.unwrap()) {
-                throw new EOFException("the server ended the connection before TLS began");
+                throw new EOFException("the server closed the connection during the TLS handshake");
             }
         }
         return channel;
     }
 
-    /** Does all of the handshake that needs no word from the other side; whether one is needed. */
-    private boolean shake() throws IOException {
+    /** Advances the handshake as far as possible; returns whether it needs data from the peer. */
+    private boolean advanceHandshake() throws IOException {
         while (true) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> {
@@ -55,7 +51,7 @@ public final class TlsChannel implements ByteChannel {
                         task.run();
                     }
                 }
-                case NEED_WRAP -> wrap(NOTHING);
+                case NEED_WRAP -> wrap(EMPTY);
                 case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> {
                     return true;
                 }
@@ -84,12 +80,12 @@ public final class TlsChannel implements ByteChannel {
                     return;
                 }
                 case BUFFER_UNDERFLOW ->
-                        throw new IllegalStateException("nothing underflows while sending");
+                        throw new IllegalStateException("unexpected buffer underflow while sending");
             }
         }
     }
 
-    /** Opens one record, which may hold nothing for us; false at the end. */
+    /** Decrypts one record, which may carry no application data. Returns false once TLS is closed. */
     private boolean unwrap() throws IOException {
         while (true) {
             in.flip();
@@ -109,7 +105,7 @@ public final class TlsChannel implements ByteChannel {
                     }
                     if (raw.read(in) < 0) {
                         throw new EOFException(
-                                "the server ended the connection without closing TLS");
+                                "the server closed the connection without a TLS close_notify");
                     }
                 }
             }
@@ -126,7 +122,7 @@ public final class TlsChannel implements ByteChannel {
             return 0;
         }
         while (plain.position() == 0) {
-            var _ = shake();
+            var _ = advanceHandshake();
             if (!unwrap()) {
                 return -1;
             }
@@ -153,14 +149,14 @@ public final class TlsChannel implements ByteChannel {
         return raw.isOpen();
     }
 
-    /** Says farewell, and closes the connection below. */
+    /** Sends close_notify and closes the underlying channel. */
     @Override
     public void close() throws IOException {
         try (raw) {
             engine.closeOutbound();
-            wrap(NOTHING);
+            wrap(EMPTY);
         } catch (SSLException alreadyClosed) {
-            // There is nobody to say it to.
+            // The session is already closed.
         }
     }
 }

@@ -20,66 +20,70 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** The authorities that we trust and our own certificate when we speak TLS. */
+/** The trusted CAs and the client certificate for TLS connections. */
 public final class TlsSettings {
     private static final char[] NO_PASSWORD = {};
 
     private final SSLContext context;
-    private final boolean checks;
+    private final boolean verifiesServer;
 
-    private TlsSettings(SSLContext context, boolean checks) {
+    private TlsSettings(SSLContext context, boolean verifiesServer) {
         this.context = context;
-        this.checks = checks;
+        this.verifiesServer = verifiesServer;
     }
 
-    /**
-     * @param trusted the certificates to trust; empty for those that Java trusts
-     * @param own our own certificate, those that lead to its authority after it; empty for none
-     * @param key of our own certificate
-     * @param checks whether the server has to prove its name
-     * @throws Failure of kind INVALID when these do not fit together
-     */
+    /** Creates the settings.
+ *
+ * @param trusted the certificates to trust; empty for Java's default trust store
+ *
+ * @param clientChain the client certificate followed by its intermediates; empty for none
+ *
+ * @param key the client's private key
+ *
+ * @param verifiesServer whether to verify the server's certificate and name
+ *
+ * @throws Failure of kind INVALID if these are inconsistent */
     public static TlsSettings of(
             List<X509Certificate> trusted,
-            List<X509Certificate> own,
+            List<X509Certificate> clientChain,
             Optional<PrivateKey> key,
-            boolean checks)
+            boolean verifiesServer)
             throws Failure {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys(own, key), trust(trusted, checks), null);
-            return new TlsSettings(context, checks);
+            context.init(keys(clientChain, key), trust(trusted, verifiesServer), null);
+            return new TlsSettings(context, verifiesServer);
         } catch (GeneralSecurityException | IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot speak TLS with these certificates")
+            throw Failure.of(Failure.Kind.INVALID, "cannot set up TLS with these certificates")
                     .why(String.valueOf(e.getMessage()))
-                    .help("check that key and certificate belong together")
+                    .help("check that the key matches the certificate")
                     .cause(e);
         }
     }
 
-    /** Only in memory: PKCS#12 would spend ten thousand rounds on encrypting each key. */
+    /** Uses JKS for the in-memory store: PKCS#12 would spend 10,000 iterations encrypting each key. */
     private static KeyStore empty() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, NO_PASSWORD);
         return store;
     }
 
-    private static KeyManager[] keys(List<X509Certificate> own, Optional<PrivateKey> key)
+    private static KeyManager[] keys(List<X509Certificate> clientChain, Optional<PrivateKey> key)
             throws GeneralSecurityException, IOException {
-        if (own.isEmpty() || key.isEmpty()) {
+        if (clientChain.isEmpty() || key.isEmpty()) {
             return new KeyManager[0];
         }
         KeyStore store = empty();
-        store.setKeyEntry("own", key.get(), NO_PASSWORD, own.toArray(Certificate[]::new));
+        store.setKeyEntry("own", key.get(), NO_PASSWORD, clientChain.toArray(Certificate[]::new));
         KeyManagerFactory factory =
                 KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
         return factory.getKeyManagers();
     }
 
-    private static TrustManager[] trust(List<X509Certificate> trusted, boolean checks)
+    private static TrustManager[] trust(List<X509Certificate> trusted, boolean verifiesServer)
             throws GeneralSecurityException, IOException {
-        if (!checks) {
+        if (!verifiesServer) {
             return new TrustManager[] {new Anybody()};
         }
         KeyStore store = null;
@@ -95,15 +99,13 @@ public final class TlsSettings {
         return factory.getTrustManagers();
     }
 
-    /**
-     * Speaks TLS over a connection.
-     *
-     * @param name the server's name or address, which its certificate must hold
-     */
+    /** Starts TLS over a connection.
+ *
+ * @param name the server's name or address, which its certificate must match */
     public TlsChannel over(ByteChannel raw, String name, int port) throws IOException {
         SSLEngine engine = context.createSSLEngine(name, port);
         engine.setUseClientMode(true);
-        if (checks) {
+        if (verifiesServer) {
             SSLParameters parameters = engine.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             engine.setSSLParameters(parameters);
@@ -111,7 +113,7 @@ public final class TlsSettings {
         return TlsChannel.over(raw, engine);
     }
 
-    /** Trusts whoever answers, as the playbook's author asked. */
+    /** Trusts every server, for {@code validate_certs: false}. */
     private static final class Anybody extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

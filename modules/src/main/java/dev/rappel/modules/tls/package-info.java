@@ -1,8 +1,5 @@
-/**
- * Certificates and keys, and TLS over a connection that somebody else opened.
- *
- * <p>Must not know what is said over the connection, nor which service says it.
- */
+/** Certificates, keys, and TLS over an existing connection.
+ * <p>Must not depend on any application protocol or service. */
 @NullMarked
 package dev.rappel.modules.tls;
 

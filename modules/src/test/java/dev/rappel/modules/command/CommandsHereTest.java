@@ -109,7 +109,7 @@ class CommandsHereTest {
     void a_command_that_does_not_make_what_it_should_is_told_off() {
         ModuleCall<CommandArguments> call = call("{cmd: 'true', creates: HERE/never}");
         assertThatThrownBy(() -> Rounds.run(host, command, call))
-                .hasMessageContaining("`creates` still says that it is needed");
+                .hasMessageContaining("`creates` shows that it is still needed");
     }
 
     /**
@@ -158,7 +158,7 @@ class CommandsHereTest {
                         });
         assertThatThrownBy(() -> Rounds.run(host, command, call("cmd: no-such-program-here")))
                 .isInstanceOfSatisfying(
-                        Failure.class, f -> assertThat(f.help()).contains("no such program"));
+                        Failure.class, f -> assertThat(f.help()).contains("not found"));
     }
 
     @Test
@@ -196,7 +196,7 @@ class CommandsHereTest {
         ModuleCall<CommandArguments> words = call("cmd: false --password hunter44", "cmd");
         assertThat(Rounds.diff(host, command, words).toString()).doesNotContain("hunter44");
         assertThatThrownBy(() -> Rounds.run(host, command, words))
-                .hasMessage("the command ended with status 1");
+                .hasMessage("the command exited with status 1");
     }
 
     @Test
@@ -210,7 +210,7 @@ class CommandsHereTest {
                 .containsExactly(
                         new Disruption(new Disruption.WholeHost(), Disruption.Extent.UNKNOWN));
         assertThatThrownBy(() -> call("{cmd: 'true', disrupts: etcd, read_only: true}"))
-                .hasStackTraceContaining("exclude each other");
+                .hasStackTraceContaining("mutually exclusive");
         assertThatThrownBy(() -> call("{cmd: 'true', disrupts: 'a b'}"))
                 .hasStackTraceContaining("one unit");
     }

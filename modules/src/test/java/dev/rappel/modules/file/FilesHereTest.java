@@ -568,7 +568,7 @@ class FilesHereTest {
                         host,
                         file,
                         path("d", FileArguments.State.DIRECTORY, Optional.empty(), "0700", true));
-        assertThat(round.acts().getFirst().description()).isEqualTo("0755 → 0700, 2 things in it");
+        assertThat(round.acts().getFirst().description()).isEqualTo("0755 → 0700, 2 entries in it");
         assertThat(mode(odd)).isEqualTo("rwx------");
         Rounds.undo(host, round.undo());
         assertThat(mode(odd)).isEqualTo("rw-rw-rw-");
@@ -596,7 +596,7 @@ class FilesHereTest {
         assertThat(copy.diff(now, call))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).startsWith("there is no folder "));
+                        b -> assertThat(b.why()).startsWith("there is no directory "));
         ModuleCall<FileArguments> folders =
                 path("x/y", FileArguments.State.DIRECTORY, Optional.empty(), "");
         var made = (Change.Some<PathState>) Rounds.diff(host, file, folders);
@@ -653,10 +653,10 @@ class FilesHereTest {
                 .isEqualTo(
                         new Change.Blocked<>(
                                 folder
-                                        + " has room for 409.6 kB, and "
+                                        + " has 409.6 kB free, but "
                                         + folder
-                                        + "/large takes 1 MB",
-                                "make room there, and look again",
+                                        + "/large needs 1 MB",
+                                "free up disk space and try again",
                                 Change.Lifted.BY_PROGRAMS));
         assertThat(Rounds.diff(host, copy, call)).isInstanceOf(Change.Some.class);
     }
@@ -690,7 +690,7 @@ class FilesHereTest {
                 .isEqualTo(
                         new Change.Blocked<>(
                                 "/proc/sys/kernel/ostype is immutable: not even root may change it",
-                                "if it may be changed all the same: `chattr -i"
+                                "to allow the change, run `chattr -i"
                                         + " /proc/sys/kernel/ostype` on the host",
                                 Change.Lifted.BY_PROGRAMS));
     }

@@ -312,7 +312,7 @@ class FilesIT {
                         b ->
                                 assertThat(b.why())
                                         .isEqualTo(
-                                                "`ops` may not remove what is in"
+                                                "`ops` may not remove the contents of"
                                                         + " /srv/own/a/roots"));
         assertThat(Rounds.diff(root, file, gone)).isInstanceOf(Change.Some.class);
         out("rmdir /srv/own/a/roots/empty");
@@ -390,7 +390,7 @@ class FilesIT {
         assertThat(Rounds.diff(root, copy, hosts))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).startsWith("something is mounted at /etc/hosts"));
+                        b -> assertThat(b.why()).startsWith("is mounted at /etc/hosts"));
     }
 
     @Test

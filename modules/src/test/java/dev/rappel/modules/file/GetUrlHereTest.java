@@ -250,7 +250,7 @@ class GetUrlHereTest {
             strings = {"sha256:12", "12", "sha3:12", "sha256:file:///x", "sha256:http://a:b@c/d"})
     void what_is_no_checksum_is_refused(String checksum) {
         assertThatThrownBy(() -> call("/", ", checksum: '" + checksum + "'"))
-                .hasStackTraceContaining("`checksum` is `sha256:` and 64 hexadecimal digits");
+                .hasStackTraceContaining("64 hexadecimal digits");
     }
 
     @Test

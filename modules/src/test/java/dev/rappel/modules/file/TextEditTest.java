@@ -106,7 +106,7 @@ class TextEditTest {
                 "line: '\\2', regexp: (a), backrefs: true | the group `2`, which `regexp` does not have",
                 "line: '\\g<n>', regexp: (a), backrefs: true | the group `n`, which",
                 "line: a, backrefs: true        | `backrefs` needs `regexp`",
-                "line: \"a\\nb\"                   | `blockinfile` takes several",
+                "line: \"a\\nb\"                   | use `blockinfile`",
                 "line: a, regexp: ''            | matches every line",
                 "state: absent                  | needs `line`, `regexp` or `search_string`",
                 "line: a, insertafter: a, insertbefore: b | insertbefore",

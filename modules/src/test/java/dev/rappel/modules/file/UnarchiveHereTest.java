@@ -237,7 +237,7 @@ class UnarchiveHereTest {
         assertThat(Rounds.diff(host, module, sent(archive, "")))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("has an entry that leaves the folder"));
+                        b -> assertThat(b.why()).contains("outside the destination"));
     }
 
     @Test
@@ -247,12 +247,12 @@ class UnarchiveHereTest {
         assertThat(Rounds.diff(host, module, sent(archive, "")))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).endsWith("and the archive would write there"));
+                        b -> assertThat(b.why()).endsWith("would write outside `dest`"));
         Files.delete(dest.resolve("bin"));
         Files.writeString(dest.resolve("bin"), "");
         assertThat(Rounds.diff(host, module, sent(archive, "")))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class, b -> assertThat(b.why()).contains("is no folder"));
+                        Change.Blocked.class, b -> assertThat(b.why()).contains("is not a directory"));
         assertThat(Rounds.diff(host, module, sent(archive, ", creates: " + dest + "/bin")))
                 .isInstanceOf(Change.None.class);
     }

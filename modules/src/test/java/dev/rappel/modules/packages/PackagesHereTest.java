@@ -161,7 +161,7 @@ class PackagesHereTest {
 
     @Test
     void a_name_that_is_empty_is_a_mistake() {
-        assertThatThrownBy(() -> call("{name: ['']}")).hasStackTraceContaining("names no package");
+        assertThatThrownBy(() -> call("{name: ['']}")).hasStackTraceContaining("lists no package");
     }
 
     @Test

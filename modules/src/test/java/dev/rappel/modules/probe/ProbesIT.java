@@ -190,7 +190,7 @@ class ProbesIT {
                 catchThrowableOfType(
                         Failure.class,
                         () -> waits.act(access, closed, Act.quiet(Act.Kind.CHECK, "", "")));
-        assertThat(failure.what()).contains("waited 1s in vain");
+        assertThat(failure.what()).contains("timed out after 1s");
         assertThat(failure.why()).contains("it accepts no connection");
     }
 

@@ -14,7 +14,7 @@ class RequestTargetTest {
         assertThat(target.authority()).isEqualTo("app_db_1:8080");
         assertThat(target.to("/other").host()).isEqualTo("app_db_1");
         assertThatThrownBy(() -> RequestTarget.of("http://eva:x@app_db_1/"))
-                .hasMessageContaining("holds a user");
+                .hasMessageContaining("must not contain a user");
     }
 
     @Test
@@ -25,6 +25,6 @@ class RequestTargetTest {
         assertThat(target.port()).isEqualTo(443);
         assertThat(RequestTarget.of("http://[fd00::1]:81/").port()).isEqualTo(81);
         assertThatThrownBy(() -> RequestTarget.of("http:///x"))
-                .hasMessageContaining("names no host");
+                .hasMessageContaining("has no host");
     }
 }

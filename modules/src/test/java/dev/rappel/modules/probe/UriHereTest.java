@@ -192,16 +192,16 @@ class UriHereTest {
                 .containsEntry("url", new Value.Text(base + "/json?from=moved"));
         assertThat(result(call("GET", base + "/moved", List.of(302), Optional.empty())))
                 .containsEntry("status", new Value.Whole(302));
-        assertThat(fails(get("/round")).why()).contains("more than 5 times");
+        assertThat(fails(get("/round")).why()).contains("too many redirects");
     }
 
     @Test
     void another_status_is_a_check_that_fails_with_what_the_page_says() throws Exception {
         ModuleCall<UriArguments> call = get("/down");
         assertThat(acts(call))
-                .containsExactly(Act.quiet(Act.Kind.CHECK, base + "/down", "answers 200"));
+                .containsExactly(Act.quiet(Act.Kind.CHECK, base + "/down", "returns 200"));
         Failure failure = fails(call);
-        assertThat(failure.what()).isEqualTo(base + "/down answers 503");
+        assertThat(failure.what()).isEqualTo(base + "/down returned 503");
         assertThat(failure.evidence()).containsExactly("the disk is full");
     }
 
@@ -252,13 +252,13 @@ class UriHereTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "|no answer within",
-                "SSH-2.0-server\r\n|does not speak HTTP",
-                "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nabc#|in the middle of the answer",
-                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n|does not speak HTTP",
-                "HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n|no answer within",
+                "|no response within",
+                "SSH-2.0-server\r\n|not valid HTTP",
+                "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nabc#|in the middle of the response",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n|not valid HTTP",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n|no response within",
                 "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n|larger than 4 MiB",
-                "#|without an answer",
+                "#|without a response",
             })
     void what_is_no_whole_answer_is_told(String words) throws Exception {
         String[] both = words.split("\\|", 2);
@@ -298,7 +298,7 @@ class UriHereTest {
                 new ModuleCall<>(
                         open.args(), Map.of(), Map.of(), Map.of(), Set.of("url"), Optional.empty());
         assertThat(acts(call))
-                .containsExactly(Act.quiet(Act.Kind.CHECK, "an address", "answers 200"));
+                .containsExactly(Act.quiet(Act.Kind.CHECK, "an address", "returns 200"));
         Failure failure = fails(call);
         assertThat(failure.getMessage()).doesNotContain("hunter2");
         assertThat(failure.evidence()).isEmpty();

@@ -125,7 +125,7 @@ class WaitForHereTest {
         assertThat(round.acts()).allMatch(a -> a.kind() == Act.Kind.CHECK);
         assertThat(round.result().fields().get("state")).isEqualTo(new Value.Text("present"));
         assertThat(host.said)
-                .containsExactly("waiting until " + ready + " is there (0/20s): it is not there");
+                .containsExactly("waiting until " + ready + " exists (0/20s): it does not exist");
         assertThat(host.pauses).allMatch(p -> p.toMillis() <= 50);
     }
 
@@ -138,7 +138,7 @@ class WaitForHereTest {
         assertThat(description(Rounds.diff(host, module, call))).isEqualTo("matches `^2\\.0\\.0$`");
         Rounds.run(host, module, call);
         assertThat(host.said.getFirst())
-                .endsWith("it is there with 6 characters, and does not match");
+                .endsWith("it exists with 6 characters, and does not match");
     }
 
     @Test
@@ -169,7 +169,7 @@ class WaitForHereTest {
         assertThat(Rounds.diff(host, module, gone)).isInstanceOf(Change.None.class);
         host.meanwhile = () -> assertThat(lock.toFile().delete()).isTrue();
         var call = file(lock, WaitForArguments.State.ABSENT, "", 20);
-        assertThat(description(Rounds.diff(host, module, call))).isEqualTo("is not there");
+        assertThat(description(Rounds.diff(host, module, call))).isEqualTo("does not exist");
         var round = Rounds.run(host, module, call);
         assertThat(round.result().fields().get("state")).isEqualTo(new Value.Text("absent"));
     }
@@ -179,8 +179,8 @@ class WaitForHereTest {
         Path never = here.resolve("never");
         Failure failure = fails(file(never, WaitForArguments.State.STARTED, "", 1));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
-        assertThat(failure.what()).isEqualTo("waited 1s in vain until " + never + " is there");
-        assertThat(failure.why()).isEqualTo("it is not there");
+        assertThat(failure.what()).isEqualTo("timed out after 1s waiting until " + never + " exists");
+        assertThat(failure.why()).isEqualTo("it does not exist");
         assertThat(failure.help()).contains("raise `timeout`");
     }
 
@@ -225,12 +225,12 @@ class WaitForHereTest {
             var right = port(port, WaitForArguments.State.STARTED, "^220 ", 5);
             assertThat(Rounds.diff(host, module, right)).isInstanceOf(Change.None.class);
             Failure wrong = fails(port(port, WaitForArguments.State.STARTED, "^SSH", 1));
-            assertThat(wrong.why()).isEqualTo("it says \"220 mail\" and is silent then");
+            assertThat(wrong.why()).isEqualTo("it sent \"220 mail\" and then nothing more");
         }
         try (ServerSocket silent = listen(0)) {
             Failure failure =
                     fails(port(silent.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
-            assertThat(failure.why()).isEqualTo("it accepts connections and says nothing");
+            assertThat(failure.why()).isEqualTo("it accepts connections but sends nothing");
         }
     }
 

@@ -692,7 +692,7 @@ class SystemdIT {
                             b ->
                                     assertThat(b.why())
                                             .startsWith("flap.service does not stay up")
-                                            .endsWith("its main process ended with status 3"));
+                                            .endsWith("its main process exited with status 3"));
         }
         out("systemctl stop flap");
     }

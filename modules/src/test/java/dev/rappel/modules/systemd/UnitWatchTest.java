@@ -71,7 +71,7 @@ class UnitWatchTest {
                             Failure.class,
                             () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch()));
             assertThat(failure).isNotNull();
-            assertThat(failure.why()).isEqualTo("its start command ended with status 1");
+            assertThat(failure.why()).isEqualTo("its start command exited with status 1");
         }
     }
 
@@ -80,10 +80,10 @@ class UnitWatchTest {
         String tidied = "app.service: Control process exited, code=exited, status=1/FAILURE\n";
         Map.of(
                         "app.service: Main process exited, code=exited, status=3/NOTIMPLEMENTED\n",
-                        "its main process ended with status 3",
+                        "its main process exited with status 3",
                         // systemd logs no clean end.
                         "",
-                        "its main process ended with status 0")
+                        "its main process exited with status 0")
                 .forEach((ended, why) -> {
                     LocalHost host =
                             host(
