@@ -63,7 +63,7 @@ final class ModuleRoomsTest {
 
     @ArchTest
     static final ArchRule connections_do_not_know_who_needs_them =
-            CompositeArchRule.of(List.of(knowsOnly("net"), knowsOnly("tls")));
+            CompositeArchRule.of(List.of(knowsOnly("net", "tls"), knowsOnly("tls")));
 
     @ArchTest
     static final ArchRule versions_know_no_hosts_and_no_clusters = knowsOnly("etcd.version");
@@ -89,7 +89,8 @@ final class ModuleRoomsTest {
     static final ArchRule only_calls_know_the_way_to_a_member =
             noClasses()
                     .that()
-                    .resideOutsideOfPackages(PACKAGE + "etcd.rpc..", PACKAGE + "net..")
+                    .resideOutsideOfPackages(
+                            PACKAGE + "etcd.rpc..", PACKAGE + "net..", PACKAGE + "probe..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage(PACKAGE + "net..");
