@@ -2,4 +2,4 @@ args: {}
 status: 127
 err: |
   sh: not found
-fails: "cannot read the host's facts: the script ended with status 127"
+fails: "cannot read the host's facts: the script exited with status 127"

@@ -1,2 +1,2 @@
 args: {reboot_timeout: 0}
-refused: "`reboot_timeout` is a number of seconds from 1 to those of a day"
+refused: "`reboot_timeout` must be 1 to 86400 seconds"

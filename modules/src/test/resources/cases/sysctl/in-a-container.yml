@@ -3,4 +3,4 @@ reply: |
   me=0
   path=/etc/sysctl.conf
   live=60
-blocked: "the host may not set vm.swappiness: it is read-only there, as in a container"
+blocked: "the host may not set vm.swappiness: it is read-only, as is usual in a container"

@@ -1,2 +1,2 @@
 args: {name: vm.swappiness}
-refused: "`value` is needed, unless `state` is `absent`"
+refused: "`value` is required unless `state` is `absent`"

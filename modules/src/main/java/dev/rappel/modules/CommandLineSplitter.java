@@ -5,15 +5,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Splits a command line into arguments as a shell does, but without expansion.
- * <p>Rejects {@code $HOME} and {@code ~/}, which a shell and Ansible would expand: a directory with that literal name is almost never intended. Also rejects pipes and redirections: {@code dump > FILE} would succeed without creating the file. */
+/**
+ * Splits a command line into arguments as a shell does, but without expansion.
+ *
+ * <p>Rejects {@code $HOME} and {@code ~/}, which a shell and Ansible would expand: a directory with
+ * that literal name is almost never intended. Also rejects pipes and redirections: {@code dump >
+ * FILE} would succeed without creating the file.
+ */
 public final class CommandLineSplitter {
     private static final Set<Character> ESCAPED_IN_QUOTES = Set.of('"', '\\', '$', '`');
 
     private static final Pattern VARIABLE = Pattern.compile("\\{?[A-Za-z_]");
     private static final Pattern HOME = Pattern.compile("/|\\s|$");
 
-    /** Shell operators at the start of an argument. Inside an argument they may be part of a URL, and {@code ;} is allowed because it terminates {@code find -exec}. */
+    /**
+     * Shell operators at the start of an argument. Inside an argument they may be part of a URL,
+     * and {@code ;} is allowed because it terminates {@code find -exec}.
+     */
     private static final Pattern OPERATOR = Pattern.compile("[|<>&]|[0-9]>");
 
     private final String argument;
@@ -28,11 +36,14 @@ public final class CommandLineSplitter {
         this.line = line;
     }
 
-    /** Splits at whitespace. Single and double quotes group characters, and a backslash escapes the next character.
- *
- * @param argument the argument's name, for messages
- *
- * @throws IllegalArgumentException if a quote is unclosed, the line is empty, or it needs a shell */
+    /**
+     * Splits at whitespace. Single and double quotes group characters, and a backslash escapes the
+     * next character.
+     *
+     * @param argument the argument's name, for messages
+     * @throws IllegalArgumentException if a quote is unclosed, the line is empty, or it needs a
+     *     shell
+     */
     public static List<String> split(String argument, String line) {
         CommandLineSplitter words = new CommandLineSplitter(argument, line);
         while (words.at < line.length()) {
@@ -76,7 +87,9 @@ public final class CommandLineSplitter {
     }
 
     /** Rejects variable and tilde expansion. The message omits the text, which may be secret. */
-    private void rejectExpansion(char c) { if ((c == '$' ? VARIABLE : HOME).matcher(line).region(at, line.length()).lookingAt()) { throw needsShell(c == '$' ? "`$NAME`" : "`~/`");
+    private void rejectExpansion(char c) {
+        if ((c == '$' ? VARIABLE : HOME).matcher(line).region(at, line.length()).lookingAt()) {
+            throw needsShell(c == '$' ? "`$NAME`" : "`~/`");
         }
     }
 

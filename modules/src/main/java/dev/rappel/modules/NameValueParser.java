@@ -9,7 +9,10 @@ import java.util.SequencedMap;
 public final class NameValueParser {
     private NameValueParser() {}
 
-    /** Parses {@code name=value} lines and ignores all others. For a repeated name, the last value wins. */
+    /**
+     * Parses {@code name=value} lines and ignores all others. For a repeated name, the last value
+     * wins.
+     */
     public static SequencedMap<String, String> pairs(ScriptResult reply) {
         return pairs(reply.out().lines().toList());
     }

@@ -50,9 +50,11 @@ public final class ScriptFactory {
         }
     }
 
-    /** Parses the {@code name=value} lines of a script's output.
- *
- * @param what the error message if the script failed */
+    /**
+     * Parses the {@code name=value} lines of a script's output.
+     *
+     * @param what the error message if the script failed
+     */
     public static Map<String, String> answer(ScriptResult reply, String what) throws Failure {
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, what)

@@ -10,14 +10,18 @@ import java.util.regex.Pattern;
 public record GroupArguments(
         @Doc("The name of the group.") @ExampleValue("app") String name,
         @Doc("The GID. Default: any unused one.") @ExampleValue("1500") Optional<Long> gid,
-        @Doc("Whether the group should exist (`present`) or not (`absent`).") @DefaultValue("present")
+        @Doc("Whether the group should exist (`present`) or not (`absent`).")
+                @DefaultValue("present")
                 State state,
         @Doc("Whether a new group is created as a system group.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean system) {
 
-    /** Names that shadow-utils accept unchanged and that cannot be mistaken for an option or a number. */
+    /**
+     * Names that shadow-utils accept unchanged and that cannot be mistaken for an option or a
+     * number.
+     */
     private static final Pattern NAME =
             Pattern.compile("(?![0-9]+$)[A-Za-z0-9_][A-Za-z0-9_.-]{0,30}[A-Za-z0-9_.$-]?");
 

@@ -26,13 +26,13 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     /** The end of the message "only root may …". */
     static final String ROOT = "change users and groups";
 
-    /** The observed state of a group.
- *
- * @param gid empty if the group does not exist
- *
- * @param members the users who have it as a supplementary group
- *
- * @param first a user whose primary group it is; such a group cannot be removed */
+    /**
+     * The observed state of a group.
+     *
+     * @param gid empty if the group does not exist
+     * @param members the users who have it as a supplementary group
+     * @param first a user whose primary group it is; such a group cannot be removed
+     */
     public record Group(boolean root, Optional<Long> gid, String members, Optional<String> first) {}
 
     /** The effect of an act that leaves the group in existence. */
@@ -164,7 +164,10 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
                 then.gid().isEmpty() && kind == Act.Kind.CREATE ? Set.of("gid") : Set.of());
     }
 
-    /** Deletes a new group only after services are rolled back, because a process started by a later task may still use it. */
+    /**
+     * Deletes a new group only after services are rolled back, because a process started by a later
+     * task may still use it.
+     */
     @Override
     public Undo undo(Group before, ModuleCall<GroupArguments> call, Change.Some<Group> change) {
         String name = call.args().name();

@@ -46,9 +46,11 @@ public record UserArguments(
                 @DefaultValue("always")
                 @ExampleValue("on_create")
                 String updatePassword,
-        @Doc("The user's full name, or a description of the account.") @ExampleValue("The application")
+        @Doc("The user's full name, or a description of the account.")
+                @ExampleValue("The application")
                 Optional<String> comment,
-        @Doc("Whether the user should exist (`present`) or not (`absent`).") @DefaultValue("present")
+        @Doc("Whether the user should exist (`present`) or not (`absent`).")
+                @DefaultValue("present")
                 GroupArguments.State state,
         @Doc("With `state: absent`, whether to also remove the home directory and mail spool.")
                 @DefaultValue("false")

@@ -35,23 +35,19 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     private static final Set<String> UNKNOWN_UNTIL_APPLIED =
             Set.of("uid", "group", "home", "shell", "ssh_key_file", SSH_PUBLIC_KEY);
 
-    /** The observed state of a user.
- *
- * @param entry empty if the user does not exist
- *
- * @param groups the user's supplementary groups
- *
- * @param missing requested groups that do not exist
- *
- * @param home whether the home directory exists
- *
- * @param password whether the current password hash is the requested one
- *
- * @param sshKey the public key, if the requested key file exists
- *
- * @param sshFolder whether the key file's directory exists
- *
- * @param sharedGroup the default primary group of a new user; empty if it is named after the user */
+    /**
+     * The observed state of a user.
+     *
+     * @param entry empty if the user does not exist
+     * @param groups the user's supplementary groups
+     * @param missing requested groups that do not exist
+     * @param home whether the home directory exists
+     * @param password whether the current password hash is the requested one
+     * @param sshKey the public key, if the requested key file exists
+     * @param sshFolder whether the key file's directory exists
+     * @param sharedGroup the default primary group of a new user; empty if it is named after the
+     *     user
+     */
     public record User(
             boolean root,
             Optional<Entry> entry,
@@ -348,7 +344,10 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
         }
     }
 
-    /** Deletes a new user after the processes that later tasks started as that user have stopped. Restores a removed user as it was. */
+    /**
+     * Deletes a new user after the processes that later tasks started as that user have stopped.
+     * Restores a removed user as it was.
+     */
     @Override
     public Undo undo(User before, ModuleCall<UserArguments> call, Change.Some<User> change) {
         UserArguments args = call.args();

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Arguments shared by {@code command} and {@code shell} that control when and how the command runs. Names follow Ansible where the meaning is the same. */
+/**
+ * Arguments shared by {@code command} and {@code shell} that control when and how the command runs.
+ * Names follow Ansible where the meaning is the same.
+ */
 public record CommandOptions(
         @Doc(
                         "The working directory. `~/` is the user's home directory, here and in `creates` and `removes`.")

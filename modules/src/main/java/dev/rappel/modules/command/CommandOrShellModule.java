@@ -78,9 +78,13 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
                     earlier.stream()
                             .filter(act -> act.effects(PossibleRemoval.class).findAny().isEmpty())
                             .toList();
-            Optional<Boolean> made = PlannedPathCheck.made(path(args, args.removes().get()), certain);
+            Optional<Boolean> made =
+                    PlannedPathCheck.made(path(args, args.removes().get()), certain);
             if (made.isPresent()) {
-                need = made.get() ? new Need.Yes() : new Need.No("the `removes` path does not exist");
+                need =
+                        made.get()
+                                ? new Need.Yes()
+                                : new Need.No("the `removes` path does not exist");
             }
         }
         return new CommandState(need, observed.ran());
@@ -153,7 +157,10 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         };
     }
 
-    /** Verifies {@code creates} or {@code unless} after the command has run. {@code removes} is not verified. */
+    /**
+     * Verifies {@code creates} or {@code unless} after the command has run. {@code removes} is not
+     * verified.
+     */
     private static Change<CommandState> verify(CommandState state, CommandOptions args) {
         boolean promises = args.creates().isPresent() || args.unless().isPresent();
         return promises && state.need() instanceof Need.Yes
@@ -266,7 +273,8 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
 
     @Override
     public Undo undo(CommandState before, ModuleCall<A> call, Change.Some<CommandState> change) {
-        return new Undo.Impossible("the effects of a command are unknown, so it cannot be rolled back");
+        return new Undo.Impossible(
+                "the effects of a command are unknown, so it cannot be rolled back");
     }
 
     @Override

@@ -15,7 +15,11 @@ import java.util.SequencedMap;
 final class CommandScript {
     private CommandScript() {}
 
-    /** $1 working directory, $2 creates, $3 removes, $4 unless. With an empty IFS an unquoted glob is expanded but not split. {@code unless} never appears on a command line, because it may contain a secret. */
+    /**
+     * $1 working directory, $2 creates, $3 removes, $4 unless. With an empty IFS an unquoted glob
+     * is expanded but not split. {@code unless} never appears on a command line, because it may
+     * contain a secret.
+     */
     private static final String NEEDED =
             """
             folder=$1 creates=$2 removes=$3 unless=$4
@@ -45,7 +49,10 @@ final class CommandScript {
             echo needed
             """;
 
-    /** $1 working directory, $2 whether there is input, $3 input, then the command. The input gets a final newline, which line-oriented programs need. */
+    /**
+     * $1 working directory, $2 whether there is input, $3 input, then the command. The input gets a
+     * final newline, which line-oriented programs need.
+     */
     private static final String RUN =
             """
             case $1 in
@@ -119,10 +126,7 @@ final class CommandScript {
                     throw Failure.of(
                                     Failure.Kind.FAILED,
                                     "cannot determine whether the command is needed")
-                            .why(
-                                    "unexpected output from the host (status "
-                                            + reply.status()
-                                            + ")")
+                            .why("unexpected output from the host (status " + reply.status() + ")")
                             .evidence(CommandOrShellModule.last(reply.err()));
         };
     }

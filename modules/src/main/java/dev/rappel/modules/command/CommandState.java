@@ -2,11 +2,12 @@ package dev.rappel.modules.command;
 
 import java.util.Optional;
 
-/** The state of a command on a host.
+/**
+ * The state of a command on a host.
  *
  * @param need whether it needs to run
- *
- * @param ran its result, once it has run */
+ * @param ran its result, once it has run
+ */
 record CommandState(Need need, Optional<Ran> ran) {
     /** Whether a command needs to run. */
     sealed interface Need {
@@ -20,12 +21,12 @@ record CommandState(Need need, Optional<Ran> ran) {
         record NoFolder(String folder) implements Need {}
     }
 
-    /** The result of a command that has run.
- *
- * @param status the exit status
- *
- * @param start the start time in UTC, in ISO 8601 format
- *
- * @param seconds the run time, including the round trip to the host */
+    /**
+     * The result of a command that has run.
+     *
+     * @param status the exit status
+     * @param start the start time in UTC, in ISO 8601 format
+     * @param seconds the run time, including the round trip to the host
+     */
     record Ran(int status, String out, String err, String start, double seconds) {}
 }

@@ -8,7 +8,10 @@ import java.util.Optional;
 final class PlannedPathCheck {
     private PlannedPathCheck() {}
 
-    /** Returns whether the path will exist, or empty if no act affects it. Globs are not expanded, because their future matches are unknown. */
+    /**
+     * Returns whether the path will exist, or empty if no act affects it. Globs are not expanded,
+     * because their future matches are unknown.
+     */
     static Optional<Boolean> made(String path, List<Act> earlier) {
         Optional<Boolean> made = Optional.empty();
         for (Act act : earlier) {

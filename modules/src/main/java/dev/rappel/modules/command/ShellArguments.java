@@ -10,7 +10,8 @@ import java.util.List;
 /** Arguments of {@code shell}. Names follow Ansible where the meaning is the same. */
 public record ShellArguments(
         @FreeForm
-                @Doc("The script, passed to the shell unchanged: `|`, `>`, `$NAME` and `*` have their usual meaning.")
+                @Doc(
+                        "The script, passed to the shell unchanged: `|`, `>`, `$NAME` and `*` have their usual meaning.")
                 @ExampleValue("\"du -s /srv | cut -f1\"")
                 String cmd,
         @Doc("The absolute path of the shell. It is called with `-c` and the script.")

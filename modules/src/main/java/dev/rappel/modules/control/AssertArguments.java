@@ -15,4 +15,5 @@ public record AssertArguments(
                 List<String> that,
         @Doc("The message if a condition is false.") @ExampleValue("port {{port}} is reserved")
                 Optional<String> failMsg,
-        @Doc("The message if all conditions are true.") @ExampleValue("all checks passed") Optional<String> successMsg) {}
+        @Doc("The message if all conditions are true.") @ExampleValue("all checks passed")
+                Optional<String> successMsg) {}

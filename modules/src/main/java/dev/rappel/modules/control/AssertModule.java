@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that conditions are true. The engine evaluates them, and the results are this module's state. */
+/**
+ * Checks that conditions are true. The engine evaluates them, and the results are this module's
+ * state.
+ */
 public final class AssertModule implements ReadOnlyModule<AssertArguments, AssertModule.Verdicts> {
     /** The evaluated conditions, in the order the task lists them. */
     public record Verdicts(List<ModuleCall.Judged> judged) {

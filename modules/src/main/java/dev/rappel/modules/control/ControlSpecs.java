@@ -50,7 +50,9 @@ public final class ControlSpecs {
                             - debug:
                                 msg: "{{inventory_hostname}} gets {{version}}"
                             """)
-                    .results(new DeclaredOutput("msg", ValueType.Simple.ANY, "The printed message or value."));
+                    .results(
+                            new DeclaredOutput(
+                                    "msg", ValueType.Simple.ANY, "The printed message or value."));
 
     public static final ModuleSpec<SetFactArguments> SET_FACT =
             ModuleSpec.of(
@@ -80,7 +82,9 @@ public final class ControlSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "user_input", ValueType.Simple.TEXT, "The text that the user entered."),
+                                    "user_input",
+                                    ValueType.Simple.TEXT,
+                                    "The text that the user entered."),
                             new DeclaredOutput(
                                     "seconds",
                                     ValueType.Simple.DECIMAL,

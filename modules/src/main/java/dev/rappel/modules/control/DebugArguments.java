@@ -20,11 +20,15 @@ public record DebugArguments(
                 @Doc("A variable or expression whose value is printed.")
                 @ExampleValue("size(groups['app'])")
                 Optional<String> var,
-        @Doc("The minimum number of `-v` flags at which the message is printed.") @DefaultValue("0") @ExampleValue("1") int verbosity) {
+        @Doc("The minimum number of `-v` flags at which the message is printed.")
+                @DefaultValue("0")
+                @ExampleValue("1")
+                int verbosity) {
 
     public DebugArguments {
         if (verbosity < 0) {
-            throw new IllegalArgumentException("`verbosity` is a number of `-v` flags and must be 0 or more");
+            throw new IllegalArgumentException(
+                    "`verbosity` is a number of `-v` flags and must be 0 or more");
         }
     }
 }

@@ -67,11 +67,15 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
         return outcome(typed, time.elapsed());
     }
 
-    /** Prompts the operator. Without a terminal, waits out the duration as if the prompt were unanswered. */
+    /**
+     * Prompts the operator. Without a terminal, waits out the duration as if the prompt were
+     * unanswered.
+     */
     private static String ask(HostAccess host, PauseArguments args)
             throws Failure, InterruptedException {
         try {
-            return host.ask(args.prompt().orElse("Press Enter to continue"), args.time()).orElse("");
+            return host.ask(args.prompt().orElse("Press Enter to continue"), args.time())
+                    .orElse("");
         } catch (Failure noTerminal) {
             if (args.time().isEmpty()) {
                 throw noTerminal;

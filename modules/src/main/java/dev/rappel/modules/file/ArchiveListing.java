@@ -18,15 +18,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The entries of an archive.
+/**
+ * The entries of an archive.
  *
  * @param sha256 the hash of the concatenated contents of its files
- *
- * @param owners the distinct owners of a tar's entries; none for a zip */
+ * @param owners the distinct owners of a tar's entries; none for a zip
+ */
 record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     static final ArchiveListing EMPTY = new ArchiveListing(List.of(), "", List.of());
 
-    /** An owner as recorded in a tar. tar restores the name if it exists on the host, and otherwise the ID. */
+    /**
+     * An owner as recorded in a tar. tar restores the name if it exists on the host, and otherwise
+     * the ID.
+     */
     record Owner(String user, String uid, String group, String gid) {}
 
     private static final Pattern NAMED_LINE =
@@ -34,11 +38,12 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     private static final Pattern NUMERIC_LINE =
             Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ (\".*)");
 
-    /** An archive entry.
- *
- * @param type as printed by ls: {@code -}, {@code d} or {@code l}; {@code h} for a hard link
- *
- * @param target the target of a symbolic or hard link */
+    /**
+     * An archive entry.
+     *
+     * @param type as printed by ls: {@code -}, {@code d} or {@code l}; {@code h} for a hard link
+     * @param target the target of a symbolic or hard link
+     */
     record Entry(char type, int mode, long size, String name, String target) {}
 
     /** Matches the generic line that tar prints after the actual error. */
@@ -194,7 +199,8 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
             }
             if (entry.type == 'l' && entry.target.isEmpty()) {
                 return Optional.of(
-                        "has a symbolic link, whose target can only be checked in a tar archive:  " + entry.name);
+                        "has a symbolic link, whose target can only be checked in a tar archive:  "
+                                + entry.name);
             }
             if (entry.type == 'l') {
                 links.add(entry.name);

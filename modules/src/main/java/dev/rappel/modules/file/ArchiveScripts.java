@@ -1,6 +1,8 @@
 package dev.rappel.modules.file;
 
-/** Scripts that inspect an archive's destination, extract the archive, and roll the extraction back. */
+/**
+ * Scripts that inspect an archive's destination, extract the archive, and roll the extraction back.
+ */
 final class ArchiveScripts {
     private ArchiveScripts() {}
 
@@ -9,7 +11,11 @@ final class ArchiveScripts {
             command -v unzip >/dev/null || { echo "a zip needs 'unzip', which is not installed" >&2; exit 127; }
             """;
 
-    /** Lists a tar archive. The parameters are tar's arguments, starting with the archive. Names are printed C-quoted and unsanitized, including any leading {@code /} or {@code ..}. The pass that hashes the content also lists one entry per owner, with owner names. */
+    /**
+     * Lists a tar archive. The parameters are tar's arguments, starting with the archive. Names are
+     * printed C-quoted and unsanitized, including any leading {@code /} or {@code ..}. The pass
+     * that hashes the content also lists one entry per owner, with owner names.
+     */
     static final String LIST_TAR =
             """
             exec 4>&1
@@ -33,8 +39,15 @@ final class ArchiveScripts {
             [ -e "$1" ] || [ -L "$1" ]
             """;
 
-    /** Inspects the destination. $1 directory, $2 owner or empty, $3 group or empty, $4 one {@code user:uid:group:gid} line per owner in the archive, then names in the directory.
- * <p>Prints the owner of new files, whether the directory is writable, its canonical path, and the IDs of the owner and group. For each existing name it prints type and mode, owner, group, size, mtime and name; for links also the target's type, the target and the name. Uses stat where possible, because find is slow with many arguments. */
+    /**
+     * Inspects the destination. $1 directory, $2 owner or empty, $3 group or empty, $4 one {@code
+     * user:uid:group:gid} line per owner in the archive, then names in the directory.
+     *
+     * <p>Prints the owner of new files, whether the directory is writable, its canonical path, and
+     * the IDs of the owner and group. For each existing name it prints type and mode, owner, group,
+     * size, mtime and name; for links also the target's type, the target and the name. Uses stat
+     * where possible, because find is slow with many arguments.
+     */
     static final String LOOK =
             """
             name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }
@@ -63,7 +76,10 @@ final class ArchiveScripts {
             printf './%s\\0' "$@" | xargs -0 -r cat -- | sha256sum
             """;
 
-    /** Backs up the entries to be overwritten. $1 directory, $2 backup name, then names of files and links in it. */
+    /**
+     * Backs up the entries to be overwritten. $1 directory, $2 backup name, then names of files and
+     * links in it.
+     */
     static final String KEEP =
             BackupScripts.FOLDER
                     + """
@@ -76,7 +92,10 @@ final class ArchiveScripts {
                       mv -f -T -- "$kept.$$" "$kept" || { rm -f -- "$kept.$$"; clear; exit 1; }
                     """;
 
-    /** Extracts a tar archive. $1 directory, then tar's arguments, starting with the archive. Existing directories keep their permissions, and symbolic links to directories are preserved. */
+    /**
+     * Extracts a tar archive. $1 directory, then tar's arguments, starting with the archive.
+     * Existing directories keep their permissions, and symbolic links to directories are preserved.
+     */
     static final String UNTAR =
             """
             cd -- "$1" || exit
@@ -93,7 +112,10 @@ final class ArchiveScripts {
                     LC_ALL=C.UTF-8 unzip -oq "$@" >&2
                     """;
 
-    /** Sets ownership and mode. $1 directory, $2 owner in chown's format or empty, $3 file mode or empty, $4 directory mode, then names in the directory. */
+    /**
+     * Sets ownership and mode. $1 directory, $2 owner in chown's format or empty, $3 file mode or
+     * empty, $4 directory mode, then names in the directory.
+     */
     static final String RIGHTS =
             """
             cd -- "$1" || exit
@@ -107,7 +129,10 @@ final class ArchiveScripts {
                 find "$@" -maxdepth 0 -type d -exec chmod -- "$folders" {} +' "$mode" "$folders"
             """;
 
-    /** Rolls back an extraction. $1 directory, $2 backup name, then the newly created names, children before parents. A directory that is not empty is kept. */
+    /**
+     * Rolls back an extraction. $1 directory, $2 backup name, then the newly created names,
+     * children before parents. A directory that is not empty is kept.
+     */
     static final String BACK =
             BackupScripts.FOLDER
                     + """

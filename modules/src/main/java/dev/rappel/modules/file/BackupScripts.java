@@ -1,13 +1,30 @@
 package dev.rappel.modules.file;
 
-/** Scripts that back up a path and restore it.
- * <p>Backups are not stored in the path's own directory, because programs that read every file in a directory (logrotate, p11-kit, readers of {@code authorized_keys.d}) would load them. They stay on the same file system, so a rename moves them atomically with their owner, mode and SELinux label.
- * <p>Each script takes $1, the path, and $2, the sibling path where earlier Rappel versions stored the backup. The same name is used under the backup directory. */
+/**
+ * Scripts that back up a path and restore it.
+ *
+ * <p>Backups are not stored in the path's own directory, because programs that read every file in a
+ * directory (logrotate, p11-kit, readers of {@code authorized_keys.d}) would load them. They stay
+ * on the same file system, so a rename moves them atomically with their owner, mode and SELinux
+ * label.
+ *
+ * <p>Each script takes $1, the path, and $2, the sibling path where earlier Rappel versions stored
+ * the backup. The same name is used under the backup directory.
+ */
 final class BackupScripts {
     private BackupScripts() {}
 
-    /** Shell functions that locate backups. {@code PLACE} is the sibling path of the original. {@code search PLACE} sets {@code kept} to the existing backup; if there is none, it fails and sets {@code kept} to {@code PLACE}. {@code away PLACE} sets {@code kept} to the location for a new backup. {@code clear} removes empty backup directories.
- * <p>The backup directory is {@code /var/lib/rappel/backup} if that is on the same file system. Otherwise it is at the top of the path's file system, or in the highest directory that the task's user can write to. In a shared directory such as /tmp a backup is harmless and stays next to the original. */
+    /**
+     * Shell functions that locate backups. {@code PLACE} is the sibling path of the original.
+     * {@code search PLACE} sets {@code kept} to the existing backup; if there is none, it fails and
+     * sets {@code kept} to {@code PLACE}. {@code away PLACE} sets {@code kept} to the location for
+     * a new backup. {@code clear} removes empty backup directories.
+     *
+     * <p>The backup directory is {@code /var/lib/rappel/backup} if that is on the same file system.
+     * Otherwise it is at the top of the path's file system, or in the highest directory that the
+     * task's user can write to. In a shared directory such as /tmp a backup is harmless and stays
+     * next to the original.
+     */
     static final String FOLDER =
             """
             store=/var/lib/rappel/backup
@@ -47,7 +64,10 @@ final class BackupScripts {
             clear() { [ -z "$root" ] || (cd -- "${root%/*}/" && rmdir -p -- "${root##*/}$at") 2>/dev/null || :; }
             """;
 
-    /** Rotates an existing backup, which rollback still needs. It comes from an earlier change in this run, or from a killed run, in which case it is the only copy. */
+    /**
+     * Rotates an existing backup, which rollback still needs. It comes from an earlier change in
+     * this run, or from a killed run, in which case it is the only copy.
+     */
     private static final String ROTATE =
             """
             if [ -e "$kept" ] || [ -L "$kept" ]; then
@@ -57,7 +77,11 @@ final class BackupScripts {
             fi
             """;
 
-    /** Backs up a file; $3 is a temporary name for a copy. Prefers a hard link, which uses no disk space. Only root can hard-link another user's file or copy it with its ownership, so in that case the original is moved to the backup and the copy replaces it. */
+    /**
+     * Backs up a file; $3 is a temporary name for a copy. Prefers a hard link, which uses no disk
+     * space. Only root can hard-link another user's file or copy it with its ownership, so in that
+     * case the original is moved to the backup and the copy replaces it.
+     */
     static final String KEEP =
             FOLDER
                     + """
@@ -77,7 +101,11 @@ final class BackupScripts {
                     fi
                     """;
 
-    /** Moves a path to its backup location. Refuses if anything is mounted under it, because the mount would move too. Always rotates an existing backup first, so that rollback can rely on what it finds at {@code kept}. */
+    /**
+     * Moves a path to its backup location. Refuses if anything is mounted under it, because the
+     * mount would move too. Always rotates an existing backup first, so that rollback can rely on
+     * what it finds at {@code kept}.
+     */
     static final String ASIDE =
             FOLDER
                     + """
@@ -97,7 +125,10 @@ final class BackupScripts {
                     mv -f -T -- "$1" "$kept"
                     """;
 
-    /** Restores the most recent backup made by {@link #ASIDE}. Anything created at the path since, such as a directory that a service recreated, is moved next to the backup. */
+    /**
+     * Restores the most recent backup made by {@link #ASIDE}. Anything created at the path since,
+     * such as a directory that a service recreated, is moved next to the backup.
+     */
     static final String ASIDE_BACK =
             FOLDER
                     + """
@@ -115,7 +146,12 @@ final class BackupScripts {
                     clear
                     """;
 
-    /** {@code covered PATH SHA256} tests whether a later change has replaced the file we wrote, for example under another inventory name of the same machine. That change has backed up our file, so the current file must not be removed. A file that some other program modified is still rolled back. */
+    /**
+     * {@code covered PATH SHA256} tests whether a later change has replaced the file we wrote, for
+     * example under another inventory name of the same machine. That change has backed up our file,
+     * so the current file must not be removed. A file that some other program modified is still
+     * rolled back.
+     */
     private static final String HASH_FUNCTIONS =
             """
             is() { [ -f "$1" ] && [ ! -L "$1" ] && h=$(sha256sum < "$1") && [ "${h%% *}" = "$2" ]; }
@@ -126,7 +162,10 @@ final class BackupScripts {
             covered() { holds "$2" && ! is "$1" "$2"; }
             """;
 
-    /** Restores a regular file. $3 its previous SHA-256, $4 mode and $5 uid:gid; $6 the SHA-256 of the written content. */
+    /**
+     * Restores a regular file. $3 its previous SHA-256, $4 mode and $5 uid:gid; $6 the SHA-256 of
+     * the written content.
+     */
     static final String PLAIN_BACK =
             FOLDER
                     + HASH_FUNCTIONS
@@ -156,7 +195,10 @@ final class BackupScripts {
                     covered "$1" "$3" || rm -f -- "$1"
                     """;
 
-    /** Restores a link that a file replaced. $3 the SHA-256 of the written content, $4 the link's target. */
+    /**
+     * Restores a link that a file replaced. $3 the SHA-256 of the written content, $4 the link's
+     * target.
+     */
     static final String LINK_FOR_FILE =
             FOLDER
                     + HASH_FUNCTIONS
@@ -169,7 +211,10 @@ final class BackupScripts {
                     [ -L "$1" ]
                     """;
 
-    /** Deletes backups once rollback is no longer possible. $1 the sibling backup path for changed files, $2 the one for removed files. */
+    /**
+     * Deletes backups once rollback is no longer possible. $1 the sibling backup path for changed
+     * files, $2 the one for removed files.
+     */
     static final String FORGET =
             FOLDER
                     + """

@@ -24,13 +24,15 @@ public record BlockinfileArguments(
                 @DefaultValue("\"# {mark} ANSIBLE MANAGED BLOCK\"")
                 @ExampleValue("\"# {mark} cluster\"")
                 String marker,
-        @Doc("The value of `{mark}` in the opening marker.") @DefaultValue("BEGIN") String markerBegin,
+        @Doc("The value of `{mark}` in the opening marker.") @DefaultValue("BEGIN")
+                String markerBegin,
         @Doc("The value of `{mark}` in the closing marker.") @DefaultValue("END") String markerEnd,
         @Doc(
                         "A regular expression. A new block is inserted after the last matching line, or else at the end of the file.")
                 @ExampleValue("^127")
                 Optional<String> insertafter,
-        @Doc("Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
+        @Doc(
+                        "Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
                 @ExampleValue("BOF")
                 Optional<String> insertbefore,
         @Doc("Whether to ensure a blank line before the block, unless it starts the file.")
@@ -67,7 +69,10 @@ public record BlockinfileArguments(
         return marker.replace(MARK, markerEnd);
     }
 
-    /** Rejects unbalanced markers, where Ansible would add a second block or remove lines outside the block. */
+    /**
+     * Rejects unbalanced markers, where Ansible would add a second block or remove lines outside
+     * the block.
+     */
     @Override
     public Optional<String> obstacle(String text) {
         TextLines lines = new TextLines(text);

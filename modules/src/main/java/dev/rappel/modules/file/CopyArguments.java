@@ -17,7 +17,8 @@ public record CopyArguments(
                 @Doc("A local file; a relative path is resolved against the playbook's directory.")
                 @ExampleValue("files/app.conf")
                 Optional<String> src,
-        @Doc("The content itself, instead of a source file.") @ExampleValue("\"port = {{port}}\\n\"")
+        @Doc("The content itself, instead of a source file.")
+                @ExampleValue("\"port = {{port}}\\n\"")
                 Optional<String> content,
         @FlattenedRecord FileDestinationArguments at,
         @Doc(

@@ -5,13 +5,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The expected checksum of a downloaded file.
+/**
+ * The expected checksum of a downloaded file.
  *
- * @param algorithm the prefix of the coreutils command, such as {@code sha256} for {@code sha256sum}
- *
+ * @param algorithm the prefix of the coreutils command, such as {@code sha256} for {@code
+ *     sha256sum}
  * @param hash lowercase hex; empty if it is read from {@code url}
- *
- * @param url the URL of a checksum file; empty if the hash is given directly */
+ * @param url the URL of a checksum file; empty if the hash is given directly
+ */
 record DownloadChecksum(String algorithm, String hash, String url) {
     private static final Pattern SYNTAX =
             Pattern.compile("(?i)(md5|sha(?:1|224|256|384|512)):(?:([0-9a-f]+)|(\\S+))");

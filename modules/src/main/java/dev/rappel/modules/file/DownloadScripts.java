@@ -12,9 +12,16 @@ import java.util.SequencedMap;
 final class DownloadScripts {
     private DownloadScripts() {}
 
-    /** Shell functions for downloads. Secrets never appear on a command line.
- * <p>{@code get PLACE} downloads {@code $url} to stdout, using the config in {@code $curl} or {@code $wget}. The latter is written temporarily to {@code PLACE}, because wget reads its config only from a regular file.
- * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code sha256sum}, {@code sha256sum --tag} or {@code openssl dgst}, or from a bare hash. */
+    /**
+     * Shell functions for downloads. Secrets never appear on a command line.
+     *
+     * <p>{@code get PLACE} downloads {@code $url} to stdout, using the config in {@code $curl} or
+     * {@code $wget}. The latter is written temporarily to {@code PLACE}, because wget reads its
+     * config only from a regular file.
+     *
+     * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code
+     * sha256sum}, {@code sha256sum --tag} or {@code openssl dgst}, or from a bare hash.
+     */
     private static final String FUNCTIONS =
             """
             get() {
@@ -50,7 +57,11 @@ final class DownloadScripts {
             }
             """;
 
-    /** Appended to a {@link PathQuery} script; reports whether the existing file matches the checksum. $1 algorithm, $2 hash or empty, $3 the file name on the server, and for the checksum file $4 a curl config, $5 a wgetrc and $6 its URL. */
+    /**
+     * Appended to a {@link PathQuery} script; reports whether the existing file matches the
+     * checksum. $1 algorithm, $2 hash or empty, $3 the file name on the server, and for the
+     * checksum file $4 a curl config, $5 a wgetrc and $6 its URL.
+     */
     private static final String CHECK =
             """
             shift 10
@@ -65,7 +76,10 @@ final class DownloadScripts {
             fi
             """;
 
-    /** $1 to $6 as for {@link #CHECK}. For the download: $7 a curl config, $8 a wgetrc, $9 URL, $10 temporary path, $11 destination, $12 mode, $13 uid:gid or empty. */
+    /**
+     * $1 to $6 as for {@link #CHECK}. For the download: $7 a curl config, $8 a wgetrc, $9 URL, $10
+     * temporary path, $11 destination, $12 mode, $13 uid:gid or empty.
+     */
     private static final String FETCH =
             """
             algorithm=$1 want=$2 name=$3 curl=$4 wget=$5 url=$6
@@ -113,7 +127,10 @@ final class DownloadScripts {
         return printed.lines().anyMatch("genuine"::equals);
     }
 
-    /** Returns a script that downloads the file, verifies it, moves it into place and prints its SHA-256. */
+    /**
+     * Returns a script that downloads the file, verifies it, moves it into place and prints its
+     * SHA-256.
+     */
     static Script fetch(
             ModuleCall<GetUrlArguments> call,
             HostPath target,
@@ -122,7 +139,8 @@ final class DownloadScripts {
         GetUrlArguments args = call.args();
         List<Value> parameters =
                 new ArrayList<>(
-                        checksumParameters(call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
+                        checksumParameters(
+                                call, args.sum().orElse(new DownloadChecksum("sha256", "", ""))));
         parameters.add(new Value.Secret(new Value.Text(curl(args, args.url()))));
         parameters.add(new Value.Secret(new Value.Text(wget(args, args.url()))));
         parameters.add(call.text("url", args.url()));
@@ -133,7 +151,8 @@ final class DownloadScripts {
         return new Script(FUNCTIONS + FETCH, parameters, environment(call), args.deadline());
     }
 
-    private static List<Value> checksumParameters(ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
+    private static List<Value> checksumParameters(
+            ModuleCall<GetUrlArguments> call, DownloadChecksum checksum) {
         GetUrlArguments args = call.args();
         return List.of(
                 new Value.Text(checksum.algorithm()),

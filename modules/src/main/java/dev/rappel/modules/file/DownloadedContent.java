@@ -4,7 +4,10 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
 import java.util.Optional;
 
-/** Content that the host downloads. Its hash comes from the task, or is known only after the download. */
+/**
+ * Content that the host downloads. Its hash comes from the task, or is known only after the
+ * download.
+ */
 record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implements NewContent {
     @Override
     public long size() {

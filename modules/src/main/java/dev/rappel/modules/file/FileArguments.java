@@ -13,7 +13,8 @@ public record FileArguments(
                         "The desired state. If omitted, the existing path keeps its type; with `recurse` the default is `directory`.")
                 @ExampleValue("directory")
                 Optional<State> state,
-        @Doc("The target of the link; only with `state: link`.") @ExampleValue("/srv/app/releases/7")
+        @Doc("The target of the link; only with `state: link`.")
+                @ExampleValue("/srv/app/releases/7")
                 Optional<String> src,
         @Doc("The owner.") @ExampleValue("app") Optional<String> owner,
         @Doc("The group.") @ExampleValue("app") Optional<String> group,
@@ -21,17 +22,14 @@ public record FileArguments(
         @Doc("Whether to apply owner, group and mode to the directory's contents recursively.")
                 @DefaultValue("false")
                 boolean recurse,
-        @Doc("Whether a link may replace an existing file.") @DefaultValue("false")
-                boolean force,
+        @Doc("Whether a link may replace an existing file.") @DefaultValue("false") boolean force,
         @Doc(
                         "Whether to follow a symbolic link at the path and set the permissions of its target. Links are never followed with `state: link` or `state: absent`.")
                 @DefaultValue("true")
                 boolean follow,
-        @Doc("With `state: touch`, preserves the modification time.")
-                @ExampleValue("preserve")
+        @Doc("With `state: touch`, preserves the modification time.") @ExampleValue("preserve")
                 Optional<Time> modificationTime,
-        @Doc("With `state: touch`, preserves the access time.")
-                @ExampleValue("preserve")
+        @Doc("With `state: touch`, preserves the access time.") @ExampleValue("preserve")
                 Optional<Time> accessTime) {
 
     public FileArguments {

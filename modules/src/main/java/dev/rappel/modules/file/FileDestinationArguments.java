@@ -6,14 +6,16 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FileMode;
 import java.util.Optional;
 
-/** The destination and permissions of a file on the host, shared by {@code copy} and {@code template}. */
+/**
+ * The destination and permissions of a file on the host, shared by {@code copy} and {@code
+ * template}.
+ */
 public record FileDestinationArguments(
         @Doc(
                         "The absolute path on the host. As in Ansible, the file replaces a symbolic link at that path. For `copy` with `src`, it may be a directory, ending with `/`.")
                 @ExampleValue("/etc/app/app.conf")
                 String dest,
-        @Doc("The owner. Default: the task's user.") @ExampleValue("root")
-                Optional<String> owner,
+        @Doc("The owner. Default: the task's user.") @ExampleValue("root") Optional<String> owner,
         @Doc("The group. Default: the owner's primary group.") @ExampleValue("app")
                 Optional<String> group,
         @Doc("The permission bits. If omitted, an existing file keeps its mode.")
@@ -36,9 +38,11 @@ public record FileDestinationArguments(
         var _ = FilePlacement.validation(validate);
     }
 
-    /** Returns these arguments with the file name appended if {@code dest} is a directory.
- *
- * @param name the source file's name, if there is one */
+    /**
+     * Returns these arguments with the file name appended if {@code dest} is a directory.
+     *
+     * @param name the source file's name, if there is one
+     */
     FileDestinationArguments named(Optional<String> name) {
         return new FileDestinationArguments(named(dest, name), owner, group, mode, validate, force);
     }

@@ -14,11 +14,12 @@ sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLin
     /** The host downloaded or copied a file itself. */
     record Written(HostPath path, PathEntry.Plain file) implements OnPath {}
 
-    /** An archive was extracted; only the entry names are known.
- *
- * @param folder the canonical path of the destination
- *
- * @param names the new or changed entries; the contents of a listed directory are new too */
+    /**
+     * An archive was extracted; only the entry names are known.
+     *
+     * @param folder the canonical path of the destination
+     * @param names the new or changed entries; the contents of a listed directory are new too
+     */
     record Unpacked(HostPath folder, Set<String> names) implements OnPath {
         /** Whether this path comes from the archive. */
         boolean brings(HostPath path) {
@@ -35,9 +36,11 @@ sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLin
 
     record RightsSet(HostPath path, PathEntry.Owned rights) implements OnPath {}
 
-    /** Permissions were set recursively in a directory.
- *
- * @param owner in chown's format, or empty */
+    /**
+     * Permissions were set recursively in a directory.
+     *
+     * @param owner in chown's format, or empty
+     */
     record RightsSetWithin(HostPath folder, String owner) implements OnPath {}
 
     record Removed(HostPath path) implements OnPath {}

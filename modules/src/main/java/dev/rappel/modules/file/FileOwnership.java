@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 
 /** The owner, group and mode that a task requests; each is optional. */
 record FileOwnership(
-        @Doc("The owner. If omitted, an existing file keeps its owner.")
-                @ExampleValue("root")
+        @Doc("The owner. If omitted, an existing file keeps its owner.") @ExampleValue("root")
                 Optional<String> owner,
         @Doc(
                         "The group. If omitted, an existing file keeps its group, and a new one gets the primary group of `owner`.")
@@ -81,7 +80,8 @@ record FileOwnership(
         if (mode.isPresent()) {
             return wanted.mode(mode.get().bits());
         }
-        // Like chown, clear setuid and setgid, so that the binary does not silently run as the new owner.
+        // Like chown, clear setuid and setgid, so that the binary does not silently run as the new
+        // owner.
         boolean clearsSetId = state.at() instanceof PathEntry.Plain && !wanted.equals(present);
         return clearsSetId ? wanted.mode(wanted.mode() & ~SET_ID) : wanted;
     }
@@ -123,7 +123,10 @@ record FileOwnership(
                 + (owned.group().isEmpty() ? Long.toString(owned.gid()) : owned.group());
     }
 
-    /** Returns the blocker for a path whose state cannot be predicted, because earlier tasks redirect it or write unknown content. */
+    /**
+     * Returns the blocker for a path whose state cannot be predicted, because earlier tasks
+     * redirect it or write unknown content.
+     */
     static Obstacle unseen(HostPath path) {
         return new Obstacle(
                 "earlier tasks determine what is at " + path.text(),
@@ -184,7 +187,8 @@ record FileOwnership(
                                     + "` may not change the permissions of "
                                     + path.text()
                                     + ", which is owned by `"
-                                    + before.user() + "`",
+                                    + before.user()
+                                    + "`",
                             "add `become: true` to the task",
                             Change.Lifted.NEVER));
         }

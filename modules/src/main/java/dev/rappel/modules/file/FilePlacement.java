@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** The desired content and permissions of a file; the logic shared by {@code copy} and {@code template}.
+/**
+ * The desired content and permissions of a file; the logic shared by {@code copy} and {@code
+ * template}.
  *
  * @param validate a command that validates the new file, with {@code %s} for its path
- *
- * @param force whether to replace an existing file */
+ * @param force whether to replace an existing file
+ */
 record FilePlacement(
         HostPath dest,
         NewContent content,
@@ -30,7 +32,10 @@ record FilePlacement(
     private static final int DEFAULT_MODE = 0644;
     private static final String NEW_FILE = "%s";
 
-    /** Identifies a private key. A file containing one is never shown, even if it is not marked secret. */
+    /**
+     * Identifies a private key. A file containing one is never shown, even if it is not marked
+     * secret.
+     */
     private static final String PRIVATE_KEY_MARKER = "PRIVATE KEY-----";
 
     PathQuery question() {
@@ -92,7 +97,10 @@ record FilePlacement(
                 content.sha256().isEmpty() ? Set.of("sha256") : Set.of());
     }
 
-    /** The details that a saved plan compares besides the diff. Omits the hashes of secret content, because a short secret could be guessed from its hash. */
+    /**
+     * The details that a saved plan compares besides the diff. Omits the hashes of secret content,
+     * because a short secret could be guessed from its hash.
+     */
     private Map<String, String> details(PathEntry before, PathEntry.Owned after) {
         Map<String, String> details = new HashMap<>();
         boolean hashed = !isSecret(before) && !isWanted(before);
@@ -180,7 +188,10 @@ record FilePlacement(
                 && plain.sha256().filter(content.sha256()::equals).isPresent();
     }
 
-    /** Only root can assign a new file to another user, so a file replaced by anyone else becomes theirs. */
+    /**
+     * Only root can assign a new file to another user, so a file replaced by anyone else becomes
+     * theirs.
+     */
     private PathEntry.Owned after(PathState state) {
         if (!(state.at() instanceof PathEntry.Plain plain)) {
             return rights.fresh(state, DEFAULT_MODE);

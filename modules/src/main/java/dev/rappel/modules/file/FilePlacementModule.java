@@ -9,7 +9,10 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 
-/** The base of modules that install a single file. Subclasses supply the host query and the desired file. */
+/**
+ * The base of modules that install a single file. Subclasses supply the host query and the desired
+ * file.
+ */
 abstract class FilePlacementModule<A extends Record> implements Module<A, PathState> {
     /** Returns the query for the current state of the path. */
     abstract PathQuery question(ModuleCall<A> call);

@@ -84,7 +84,9 @@ public final class FileSpecs {
                             new DeclaredOutput(
                                     "path", ValueType.Simple.TEXT, "The path on the host."),
                             new DeclaredOutput(
-                                    "state", ValueType.Simple.TEXT, "The resulting state of the path."),
+                                    "state",
+                                    ValueType.Simple.TEXT,
+                                    "The resulting state of the path."),
                             OWNER,
                             GROUP,
                             MODE);

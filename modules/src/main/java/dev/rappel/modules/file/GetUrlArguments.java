@@ -30,17 +30,19 @@ public record GetUrlArguments(
                 @DefaultValue("false")
                 boolean force,
         @FlattenedRecord FileOwnership rights,
-        @Doc("HTTP request headers.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
+        @Doc("HTTP request headers.")
+                @DefaultValue("{}")
+                @ExampleValue("{Accept: application/json}")
                 Map<String, String> headers,
-        @Doc("The user name for authentication.") @ExampleValue("deploy") Optional<String> urlUsername,
+        @Doc("The user name for authentication.") @ExampleValue("deploy")
+                Optional<String> urlUsername,
         @Doc("The password for authentication. It does not appear in the host's process list.")
                 @ExampleValue("\"{{password}}\"")
                 Optional<Value.Secret> urlPassword,
         @Doc("The connect and idle timeout, in seconds.") @DefaultValue("10") int timeout,
         @Doc("The time limit for the whole download.") @DefaultValue("1h") @ExampleValue("5m")
                 Duration deadline,
-        @Doc("Whether to verify the server's certificate and host name.")
-                @DefaultValue("true")
+        @Doc("Whether to verify the server's certificate and host name.") @DefaultValue("true")
                 boolean validateCerts,
         @Doc("Environment variables for curl or wget, such as proxy settings.")
                 @DefaultValue("{}")
@@ -123,7 +125,10 @@ public record GetUrlArguments(
         return checksum.flatMap(DownloadChecksum::parse);
     }
 
-    /** Whether credentials and headers may be sent to this URL, which must be on the same server as {@code url}. */
+    /**
+     * Whether credentials and headers may be sent to this URL, which must be on the same server as
+     * {@code url}.
+     */
     boolean trusts(String address) {
         return server(address).equalsIgnoreCase(server(url));
     }

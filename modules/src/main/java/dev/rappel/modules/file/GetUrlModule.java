@@ -46,9 +46,12 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         return SPEC;
     }
 
-    /** The state of the destination.
- *
- * @param genuine the SHA-256 of the existing file if it matches the checksum; empty if it does not, or if the checksum file could not be downloaded */
+    /**
+     * The state of the destination.
+     *
+     * @param genuine the SHA-256 of the existing file if it matches the checksum; empty if it does
+     *     not, or if the checksum file could not be downloaded
+     */
     record State(PathState path, Optional<String> genuine) {}
 
     @Override
@@ -109,7 +112,10 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
         return placement(state, call).result(state.path());
     }
 
-    /** Returns the desired file. Its hash comes from the checksum, the download just completed, or the existing file, in that order. */
+    /**
+     * Returns the desired file. Its hash comes from the checksum, the download just completed, or
+     * the existing file, in that order.
+     */
     private static FilePlacement placement(State state, ModuleCall<GetUrlArguments> call) {
         GetUrlArguments args = call.args();
         boolean stays = args.checksum().isEmpty() && !args.force();

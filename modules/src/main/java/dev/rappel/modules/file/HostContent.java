@@ -3,11 +3,15 @@ package dev.rappel.modules.file;
 import dev.rappel.engine.module.Step;
 import java.util.Optional;
 
-/** Content copied from another file on the host.
+/**
+ * Content copied from another file on the host.
  *
- * @param sha256 empty if it depends on earlier tasks */
+ * @param sha256 empty if it depends on earlier tasks
+ */
 record HostContent(HostPath source, HostPath dest, String sha256) implements NewContent {
-    /** Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty. */
+    /**
+     * Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty.
+     */
     private static final String COPY =
             """
             rm -f -- "$2"

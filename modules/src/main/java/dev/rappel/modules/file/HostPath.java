@@ -8,7 +8,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** An absolute path on a host, without a trailing slash or {@code .} and {@code ..} components. It may contain any other character, including spaces and newlines. */
+/**
+ * An absolute path on a host, without a trailing slash or {@code .} and {@code ..} components. It
+ * may contain any other character, including spaces and newlines.
+ */
 record HostPath(String text) {
     /** Common file systems limit names to 255 bytes, which must include our suffixes. */
     private static final int MAX_NAME_BYTES = 230;
@@ -21,16 +24,20 @@ record HostPath(String text) {
         }
     }
 
-    /** Validates and normalizes a path from a playbook.
- *
- * @param argument the argument's name, for messages */
+    /**
+     * Validates and normalizes a path from a playbook.
+     *
+     * @param argument the argument's name, for messages
+     */
     static HostPath of(String argument, String written) {
         if (!written.startsWith("/")) {
             throw new IllegalArgumentException(
                     "`"
                             + argument
                             + "` must be an absolute path, starting with `/`"
-                            + (written.startsWith("~") ? ": write the home directory in full" : ""));
+                            + (written.startsWith("~")
+                                    ? ": write the home directory in full"
+                                    : ""));
         }
         if (written.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("`" + argument + "` contains a NUL character");
@@ -98,12 +105,18 @@ record HostPath(String text) {
         return isRoot() ? 0 : (int) text.chars().filter(c -> c == '/').count();
     }
 
-    /** The backup name for the previous content, which {@link BackupScripts} stores under the backup directory. It is the same in every run, so the next change replaces it. */
+    /**
+     * The backup name for the previous content, which {@link BackupScripts} stores under the backup
+     * directory. It is the same in every run, so the next change replaces it.
+     */
     HostPath before() {
         return sibling(".rappel-before");
     }
 
-    /** The backup name for a removed path. It differs from {@link #before} because the two are restored differently. */
+    /**
+     * The backup name for a removed path. It differs from {@link #before} because the two are
+     * restored differently.
+     */
     HostPath removed() {
         return sibling(".rappel-before.gone");
     }
@@ -113,7 +126,11 @@ record HostPath(String text) {
         return sibling(".rappel-new");
     }
 
-    /** The temporary path of new content until it is validated. It is in the same directory, because the validator may read neighboring files. logrotate, run-parts, sudo and systemd ignore names that end in {@code ~}. */
+    /**
+     * The temporary path of new content until it is validated. It is in the same directory, because
+     * the validator may read neighboring files. logrotate, run-parts, sudo and systemd ignore names
+     * that end in {@code ~}.
+     */
     HostPath unproven() {
         return sibling(".rappel-new~");
     }
@@ -128,7 +145,9 @@ record HostPath(String text) {
         return new HostPath((directory.isRoot() ? "" : directory.text) + "/." + own + suffix);
     }
 
-    /** Returns the directories from this path up to but excluding {@code existing}, deepest first. */
+    /**
+     * Returns the directories from this path up to but excluding {@code existing}, deepest first.
+     */
     List<HostPath> missing(HostPath existing) {
         List<HostPath> missing = new ArrayList<>();
         for (HostPath at = this; !at.equals(existing) && !at.isRoot(); at = at.parent()) {

@@ -23,14 +23,14 @@ public record LineinfileArguments(
                         "A Python regular expression. The last matching line is replaced with `line`; with `state: absent`, all matching lines are removed.")
                 @ExampleValue("^#?PermitRootLogin")
                 Optional<String> regexp,
-        @Doc("Like `regexp`, but matches a literal substring.")
-                @ExampleValue("PermitRootLogin")
+        @Doc("Like `regexp`, but matches a literal substring.") @ExampleValue("PermitRootLogin")
                 Optional<String> searchString,
         @Doc(
                         "A regular expression. If no line is replaced, `line` is inserted after the last match, or else at the end of the file.")
                 @ExampleValue("^#?Port")
                 Optional<String> insertafter,
-        @Doc("Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
+        @Doc(
+                        "Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
                 @ExampleValue("^Match")
                 Optional<String> insertbefore,
         @Doc(
@@ -49,7 +49,8 @@ public record LineinfileArguments(
                             : "`state: absent` needs `line`, `regexp` or `search_string`");
         }
         if (line.filter(l -> l.strip().contains("\n")).isPresent()) {
-            throw new IllegalArgumentException("`line` must be a single line; use `blockinfile` for several");
+            throw new IllegalArgumentException(
+                    "`line` must be a single line; use `blockinfile` for several");
         }
         if (regexp.or(() -> searchString).filter(String::isEmpty).isPresent()) {
             throw new IllegalArgumentException("an empty `regexp` matches every line");

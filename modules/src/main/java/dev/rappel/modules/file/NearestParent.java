@@ -3,21 +3,18 @@ package dev.rappel.modules.file;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The nearest existing ancestor of a path, and what the task's user may do in it.
+/**
+ * The nearest existing ancestor of a path, and what the task's user may do in it.
  *
  * @param isFolder whether it is a directory
- *
  * @param mayWrite whether the user may create and rename entries in it
- *
- * @param onlyOwn whether it is sticky, like /tmp, so that users may rename and remove only their own entries
- *
+ * @param onlyOwn whether it is sticky, like /tmp, so that users may rename and remove only their
+ *     own entries
  * @param immutable the path itself or this ancestor, if made immutable with {@code chattr +i}
- *
  * @param mounted whether the path itself is a mount point, which cannot be replaced
- *
  * @param free the bytes available to the user; empty if not queried
- *
- * @param inheritedGroup the group that new files get, if the directory is setgid */
+ * @param inheritedGroup the group that new files get, if the directory is setgid
+ */
 record NearestParent(
         HostPath path,
         boolean isFolder,
@@ -30,7 +27,9 @@ record NearestParent(
 
     private static final int SETGID = 02000;
 
-    /** Returns the state for a directory on the same file system that an earlier act will create. */
+    /**
+     * Returns the state for a directory on the same file system that an earlier act will create.
+     */
     NearestParent folder(HostPath folder, boolean writable) {
         boolean same = folder.equals(path);
         return new NearestParent(

@@ -25,10 +25,11 @@ interface NewContent {
     /** A short description: the size or the source. */
     String words();
 
-    /** Returns the step that installs the content atomically.
- *
- * @param ids the owner in chown's format; empty for the task's user
- *
- * @param differs whether the path is already known to have different content */
+    /**
+     * Returns the step that installs the content atomically.
+     *
+     * @param ids the owner in chown's format; empty for the task's user
+     * @param differs whether the path is already known to have different content
+     */
     Step put(HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs);
 }

@@ -81,9 +81,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
     private Change<PathState> wrongKind(PathState state) {
         return new Change.Blocked<>(
                 path.text() + " is " + state.at().noun(),
-                "remove it in an earlier task: `file: {path: "
-                        + path.text()
-                        + ", state: absent}`",
+                "remove it in an earlier task: `file: {path: " + path.text() + ", state: absent}`",
                 Change.Lifted.BY_PROGRAMS);
     }
 
@@ -210,7 +208,11 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         }
         Act.Kind kind = state.at() instanceof PathEntry.Absent ? Act.Kind.CREATE : Act.Kind.CHANGE;
         return some(
-                Act.quiet(kind, path.text(), String.join(", ", descriptions), steps.toArray(Step[]::new))
+                Act.quiet(
+                                kind,
+                                path.text(),
+                                String.join(", ", descriptions),
+                                steps.toArray(Step[]::new))
                         .having(
                                 description.isEmpty()
                                         ? List.of()

@@ -20,7 +20,11 @@ final class PathChangeSteps {
     /** The timeout for a directory with millions of files. */
     private static final Duration RECURSIVE_DEADLINE = Duration.ofHours(2);
 
-    /** Creates a directory and its missing parents. $1 path, $2 mode, $3 uid:gid. Permissions are set on the deepest directory first: while its parents are still private, no other user can read or replace it. */
+    /**
+     * Creates a directory and its missing parents. $1 path, $2 mode, $3 uid:gid. Permissions are
+     * set on the deepest directory first: while its parents are still private, no other user can
+     * read or replace it.
+     */
     static final String FOLDER =
             """
             mode=$2 ids=$3 a=${1%/*}
@@ -34,7 +38,9 @@ final class PathChangeSteps {
             done
             """;
 
-    /** Sets permissions. $1 path, $2 mode, $3 uid:gid. chown clears setuid bits, so chmod runs last. */
+    /**
+     * Sets permissions. $1 path, $2 mode, $3 uid:gid. chown clears setuid bits, so chmod runs last.
+     */
     static final String RIGHTS =
             """
             [ -e "$1" ] || exit 0
@@ -49,7 +55,10 @@ final class PathChangeSteps {
             chown -h -- "$2" "$1"
             """;
 
-    /** Sets permissions recursively. $1 directory, $2 mode or empty, $3 owner in chown's format or empty. Skips entries that already match, because chown clears setuid bits. */
+    /**
+     * Sets permissions recursively. $1 directory, $2 mode or empty, $3 owner in chown's format or
+     * empty. Skips entries that already match, because chown clears setuid bits.
+     */
     static final String WITHIN =
             """
             folder=$1 mode=$2 owner=$3
@@ -76,7 +85,10 @@ final class PathChangeSteps {
             done
             """;
 
-    /** Creates or replaces a link. $1 link, $2 target, $3 temporary name. The link is staged outside its directory, so that readers never see two links. */
+    /**
+     * Creates or replaces a link. $1 link, $2 target, $3 temporary name. The link is staged outside
+     * its directory, so that readers never see two links.
+     */
     static final String LINK =
             BackupScripts.FOLDER
                     + """
@@ -89,7 +101,10 @@ final class PathChangeSteps {
                     exit $rc
                     """;
 
-    /** Like {@link #LINK}, for rollback. $4 is the target that the change set; a link that has been retargeted since is left alone. */
+    /**
+     * Like {@link #LINK}, for rollback. $4 is the target that the change set; a link that has been
+     * retargeted since is left alone.
+     */
     private static final String LINK_BACK =
             """
             if [ -e "$1" ] && [ ! -L "$1" ]; then exit 0; fi
@@ -108,7 +123,10 @@ final class PathChangeSteps {
                     exit $rc
                     """;
 
-    /** Moves a file into place. $1 temporary file, $2 destination. Fixes the SELinux label, which depends on the path. */
+    /**
+     * Moves a file into place. $1 temporary file, $2 destination. Fixes the SELinux label, which
+     * depends on the path.
+     */
     static final String MOVE =
             """
             selinux=
@@ -187,11 +205,12 @@ final class PathChangeSteps {
         return run(BackupScripts.ASIDE_BACK, path.text(), path.removed().text());
     }
 
-    /** Returns the step that restores a file from its backup.
- *
- * @param sha256 the hash of the previous content
- *
- * @param written the hash of the content that the change wrote */
+    /**
+     * Returns the step that restores a file from its backup.
+     *
+     * @param sha256 the hash of the previous content
+     * @param written the hash of the content that the change wrote
+     */
     static Step plainBack(HostPath path, String sha256, PathEntry.Owned owned, String written) {
         return run(
                 BackupScripts.PLAIN_BACK,

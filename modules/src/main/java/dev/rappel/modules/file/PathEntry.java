@@ -7,11 +7,13 @@ sealed interface PathEntry {
     /** The path does not exist. */
     record Absent() implements PathEntry {}
 
-    /** A regular file.
- *
- * @param sha256 empty if not queried
- *
- * @param text the content, only if it is text, within the size limit, and differs from the desired content */
+    /**
+     * A regular file.
+     *
+     * @param sha256 empty if not queried
+     * @param text the content, only if it is text, within the size limit, and differs from the
+     *     desired content
+     */
     record Plain(Owned owned, long size, Optional<String> sha256, Optional<String> text)
             implements PathEntry {}
 
@@ -24,13 +26,13 @@ sealed interface PathEntry {
     /** A device, a socket or a pipe. */
     record Other(Owned owned) implements PathEntry {}
 
-    /** The owner, group and mode of an entry.
- *
- * @param user the owner's name, or the UID if it has no name on the host
- *
- * @param group the group's name, or the GID if it has no name on the host
- *
- * @param mode the twelve permission bits */
+    /**
+     * The owner, group and mode of an entry.
+     *
+     * @param user the owner's name, or the UID if it has no name on the host
+     * @param group the group's name, or the GID if it has no name on the host
+     * @param mode the twelve permission bits
+     */
     record Owned(long uid, long gid, String user, String group, int mode) {
         Owned mode(int bits) {
             return new Owned(uid, gid, user, group, bits);
@@ -44,7 +46,10 @@ sealed interface PathEntry {
             return new Owned(uid, newGid, user, newGroup, mode);
         }
 
-        /** Whether these directory permissions let the user create entries. Group membership is not known here, so the group's permissions are assumed to apply. */
+        /**
+         * Whether these directory permissions let the user create entries. Group membership is not
+         * known here, so the group's permissions are assumed to apply.
+         */
         boolean letsWrite(PathState.Account user) {
             int needed = uid == user.uid() ? 0300 : (mode & 0030) == 0030 ? 0030 : 0003;
             return user.isRoot() || (mode & needed) == needed;

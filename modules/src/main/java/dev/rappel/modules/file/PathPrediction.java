@@ -27,11 +27,12 @@ final class PathPrediction {
         this.state = state;
     }
 
-    /** Replays earlier acts on the observed state.
- *
- * @param written the path as given in the task; comparisons use canonical paths
- *
- * @param follow whether a symbolic link at the path itself is followed */
+    /**
+     * Replays earlier acts on the observed state.
+     *
+     * @param written the path as given in the task; comparisons use canonical paths
+     * @param follow whether a symbolic link at the path itself is followed
+     */
     static PathState of(PathState observed, HostPath written, boolean follow, List<Act> earlier) {
         PathPrediction replay = new PathPrediction(written, follow, observed);
         for (Act act : earlier) {
@@ -43,7 +44,10 @@ final class PathPrediction {
         return replay.state;
     }
 
-    /** Whether the acts may add entries to a directory or change their permissions. Commands and services are assumed to write anywhere. */
+    /**
+     * Whether the acts may add entries to a directory or change their permissions. Commands and
+     * services are assumed to write anywhere.
+     */
     static boolean mayFill(HostPath folder, List<Act> earlier) {
         return earlier.stream()
                 .filter(act -> act.kind().changes() && act.kind() != Act.Kind.REMOVE)
@@ -137,7 +141,10 @@ final class PathPrediction {
         return new HostPath(path.equals(act.subject()) ? act.place() : path);
     }
 
-    /** Returns this path with the link at {@code subject} unresolved; empty if the path does not pass through it. */
+    /**
+     * Returns this path with the link at {@code subject} unresolved; empty if the path does not
+     * pass through it.
+     */
     private Optional<HostPath> by(HostPath subject, HostPath place) {
         if (path.isIn(place)) {
             return Optional.of(path);
@@ -160,7 +167,10 @@ final class PathPrediction {
         }
     }
 
-    /** Redirects the prediction to a link's target. The target was not observed, so its state is known only if the plan itself creates it. */
+    /**
+     * Redirects the prediction to a link's target. The target was not observed, so its state is
+     * known only if the plan itself creates it.
+     */
     private void redirectTo(HostPath there) {
         boolean made =
                 done.stream()

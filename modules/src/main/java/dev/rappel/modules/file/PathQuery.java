@@ -17,15 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Queries the state of a path on a host with a single script.
+/**
+ * Queries the state of a path on a host with a single script.
  *
  * @param follow whether to follow a symbolic link whose target exists
- *
- * @param wanted the desired content; empty if content is irrelevant. With {@code follow}, the link is kept and its target is the file to replace
- *
+ * @param wanted the desired content; empty if content is irrelevant. With {@code follow}, the link
+ *     is kept and its target is the file to replace
  * @param rights the desired ownership, so that the host can resolve the names to IDs
- *
- * @param recurse whether to inspect the directory's contents: for their permissions with {@code follow}, and otherwise for whether they can be removed */
+ * @param recurse whether to inspect the directory's contents: for their permissions with {@code
+ *     follow}, and otherwise for whether they can be removed
+ */
 record PathQuery(
         HostPath path,
         boolean follow,
@@ -45,7 +46,11 @@ record PathQuery(
     private static final int WITHIN_LIMIT = 300_000;
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /** Arbitrary text is base64-encoded so that it cannot be confused with the protocol. The script starts few processes, because each costs 1 to 2 ms per host and task, and prints its output in one write, because each write is a separate packet. */
+    /**
+     * Arbitrary text is base64-encoded so that it cannot be confused with the protocol. The script
+     * starts few processes, because each costs 1 to 2 ms per host and task, and prints its output
+     * in one write, because each write is a separate packet.
+     */
     private static final String TEXT =
             HostFileDigest.SCRIPT
                     + """
@@ -173,16 +178,18 @@ record PathQuery(
                     printf '%s\\n' "${said}end"
                     """;
 
-    /** The desired content of a file.
- *
- * @param sha256 if the file already has this hash, its text is not transferred
- *
- * @param size the disk space required
- *
- * @param textLimit the maximum size in bytes of existing text to transfer */
+    /**
+     * The desired content of a file.
+     *
+     * @param sha256 if the file already has this hash, its text is not transferred
+     * @param size the disk space required
+     * @param textLimit the maximum size in bytes of existing text to transfer
+     */
     record Wanted(String sha256, long size, int textLimit) {
 
-        /** Matches no content: the host returns the SHA-256, and the text if it is within the limit. */
+        /**
+         * Matches no content: the host returns the SHA-256, and the text if it is within the limit.
+         */
         static Wanted anything(int textLimit) {
             return new Wanted("unknown", 0, textLimit);
         }
@@ -267,9 +274,7 @@ record PathQuery(
         boolean cut = inside.getBytes(StandardCharsets.UTF_8).length >= WITHIN_LIMIT;
         for (String entry : inside.split("\0", -1)) {
             if (entry.equals("!")) {
-                throw Failure.of(
-                                Failure.Kind.REFUSED,
-                                "cannot list all contents of " + path.text())
+                throw Failure.of(Failure.Kind.REFUSED, "cannot list all contents of " + path.text())
                         .help("add `become: true` to the task");
             }
             String[] parts = entry.split(":", 4);
@@ -299,7 +304,8 @@ record PathQuery(
                 owner(require(output, "owner")),
                 rights.group()
                         .map(name ->
-                                new PathState.Account(-1, number(require(output, "group")), "", name)),
+                                new PathState.Account(
+                                        -1, number(require(output, "group")), "", name)),
                 within,
                 cut,
                 false,
@@ -360,7 +366,10 @@ record PathQuery(
         return value;
     }
 
-    /** Decodes base64. Text without special characters is sent unencoded after {@code =}, which cannot start base64. */
+    /**
+     * Decodes base64. Text without special characters is sent unencoded after {@code =}, which
+     * cannot start base64.
+     */
     private static String decode(String base64) {
         if (base64.startsWith("=")) {
             return base64.substring(1);

@@ -4,25 +4,21 @@ import dev.rappel.engine.module.Act;
 import java.util.List;
 import java.util.Optional;
 
-/** The state of a path and its parent on a host.
+/**
+ * The state of a path and its parent on a host.
  *
- * @param place the canonical path; empty if it is unpredictable because earlier tasks retarget a link or extract an archive there
- *
+ * @param place the canonical path; empty if it is unpredictable because earlier tasks retarget a
+ *     link or extract an archive there
  * @param at the entry at the path
- *
  * @param me the task's user
- *
  * @param owner the requested owner as resolved on the host; empty if none is requested
- *
  * @param group the requested group
- *
- * @param within the directory's entries that have the wrong permissions or prevent its removal; only for recursive queries
- *
+ * @param within the directory's entries that have the wrong permissions or prevent its removal;
+ *     only for recursive queries
  * @param withinCut whether {@code within} is truncated
- *
  * @param withinLater whether earlier tasks may add entries to the directory
- *
- * @param source the state of the source path, for a copy within the host */
+ * @param source the state of the source path, for a copy within the host
+ */
 record PathState(
         Optional<HostPath> place,
         PathEntry at,
@@ -39,11 +35,12 @@ record PathState(
         within = List.copyOf(within);
     }
 
-    /** A user with their primary group, or a group alone.
- *
- * @param uid negative if the user does not exist on the host
- *
- * @param gid negative if the group does not exist on the host */
+    /**
+     * A user with their primary group, or a group alone.
+     *
+     * @param uid negative if the user does not exist on the host
+     * @param gid negative if the group does not exist on the host
+     */
     record Account(long uid, long gid, String user, String group) {
         boolean isRoot() {
             return uid == 0;

@@ -7,16 +7,21 @@ import java.util.regex.PatternSyntaxException;
 
 /** A regular expression in Python syntax, as used in Ansible playbooks. */
 record PythonPattern(Pattern java) {
-    /** A backreference or escape in a replacement string: {@code \1}, {@code \g<name>}, {@code \\}. */
+    /**
+     * A backreference or escape in a replacement string: {@code \1}, {@code \g<name>}, {@code \\}.
+     */
     private static final Pattern REFERENCE =
             Pattern.compile("\\\\(?:([1-9][0-9]?)|g<(\\w+)>|([\\\\nt]))");
 
     /** A repetition quantifier. Python treats any other brace as a literal. */
-    private static final Pattern QUANTIFIER = Pattern.compile("\\{(?:[0-9]+(?:,[0-9]*)?|(,[0-9]+))}");
+    private static final Pattern QUANTIFIER =
+            Pattern.compile("\\{(?:[0-9]+(?:,[0-9]*)?|(,[0-9]+))}");
 
-    /** Compiles an expression.
- *
- * @param argument the argument's name, for messages */
+    /**
+     * Compiles an expression.
+     *
+     * @param argument the argument's name, for messages
+     */
     static PythonPattern of(String argument, String written) {
         try {
             return new PythonPattern(Pattern.compile(translated(written), Pattern.UNIX_LINES));
@@ -27,7 +32,10 @@ record PythonPattern(Pattern java) {
         }
     }
 
-    /** Translates to Java syntax, which allows nested character classes and names groups differently. */
+    /**
+     * Translates to Java syntax, which allows nested character classes and names groups
+     * differently.
+     */
     private static String translated(String written) {
         StringBuilder java = new StringBuilder();
         int set = -1;
@@ -84,9 +92,11 @@ record PythonPattern(Pattern java) {
         return match.find() ? expand(match, text) : text;
     }
 
-    /** Validates the backreferences in a replacement string.
- *
- * @throws IllegalArgumentException if it refers to a group that the pattern does not have */
+    /**
+     * Validates the backreferences in a replacement string.
+     *
+     * @throws IllegalArgumentException if it refers to a group that the pattern does not have
+     */
     void check(String text) {
         Matcher nothing = Pattern.compile(java.pattern() + "|").matcher("");
         var _ = nothing.find();

@@ -80,7 +80,11 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     private static final String SOURCE = "source=";
     private static final String SUM = "sum=";
 
-    /** Appended to a {@link PathQuery} script. Prints the mtime, the user's access, the type of a special file, the resolved target of a link, and the hash computed by the command $11, if given. */
+    /**
+     * Appended to a {@link PathQuery} script. Prints the mtime, the user's access, the type of a
+     * special file, the resolved target of a link, and the hash computed by the command $11, if
+     * given.
+     */
     private static final String MORE =
             """
             shift 10
@@ -92,11 +96,12 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
             fi
             """;
 
-    /** The state of a path.
- *
- * @param more the tokens printed by {@link #MORE}
- *
- * @param settled whether no earlier task in the plan can change the path */
+    /**
+     * The state of a path.
+     *
+     * @param more the tokens printed by {@link #MORE}
+     * @param settled whether no earlier task in the plan can change the path
+     */
     record State(PathState path, List<String> more, boolean settled) {
         /** Returns the remainder of the token that starts with the prefix. */
         Optional<String> word(String prefix) {

@@ -6,7 +6,10 @@ import java.util.Optional;
 interface TextEditArguments {
     EditedFileArguments file();
 
-    /** Whether the edit ensures that text is present. If it only removes text, a missing file is acceptable. */
+    /**
+     * Whether the edit ensures that text is present. If it only removes text, a missing file is
+     * acceptable.
+     */
     boolean adds();
 
     /** Returns the edited text. Has no side effects. */

@@ -63,7 +63,10 @@ final class TextLines {
         lines.subList(from, to).clear();
     }
 
-    /** Returns the insertion index by Ansible's rules: after or before the last match (the first with {@code first}), or the end if nothing matches. */
+    /**
+     * Returns the insertion index by Ansible's rules: after or before the last match (the first
+     * with {@code first}), or the end if nothing matches.
+     */
     int place(Optional<String> after, Optional<String> before, boolean first) {
         String anchor = after.or(() -> before).orElse("EOF");
         if (anchor.equals("BOF") || anchor.equals("EOF")) {

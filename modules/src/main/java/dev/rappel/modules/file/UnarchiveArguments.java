@@ -52,11 +52,11 @@ public record UnarchiveArguments(
                 @DefaultValue("[]")
                 @ExampleValue("[app-7/bin]")
                 List<String> include,
-        @Doc("Entries to skip.")
-                @DefaultValue("[]")
-                @ExampleValue("[app-7/doc]")
+        @Doc("Entries to skip.") @DefaultValue("[]") @ExampleValue("[app-7/doc]")
                 List<String> exclude,
-        @Doc("Additional options for tar.") @DefaultValue("[]") @ExampleValue("[--strip-components=1]")
+        @Doc("Additional options for tar.")
+                @DefaultValue("[]")
+                @ExampleValue("[--strip-components=1]")
                 List<String> extraOpts,
         @Doc("The time limit for each inspection and for the extraction.")
                 @DefaultValue("30m")
@@ -73,7 +73,8 @@ public record UnarchiveArguments(
         }
         hostSrc.ifPresent(path -> HostPath.of("src", path));
         if (isZip(src.or(() -> hostSrc)) && !extraOpts.isEmpty()) {
-            throw new IllegalArgumentException("`extra_opts` is only valid for tar archives, and this is a zip");
+            throw new IllegalArgumentException(
+                    "`extra_opts` is only valid for tar archives, and this is a zip");
         }
         if (!deadline.isPositive()) {
             throw new IllegalArgumentException("`deadline` must be greater than 0");

@@ -49,7 +49,9 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "dest", ValueType.Simple.TEXT, "The destination directory on the host."));
+                                    "dest",
+                                    ValueType.Simple.TEXT,
+                                    "The destination directory on the host."));
 
     @Override
     public ModuleSpec<UnarchiveArguments> spec() {
@@ -207,7 +209,10 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                 Set.of());
     }
 
-    /** The upload path of the archive, from which the backup name is derived. It is unique per change, because each change may need to be rolled back. */
+    /**
+     * The upload path of the archive, from which the backup name is derived. It is unique per
+     * change, because each change may need to be rolled back.
+     */
     private static HostPath place(UnpackedState before, UnarchiveArguments args) {
         String change = args + before.archive().sha256() + new TreeMap<>(before.there());
         return args.folder()

@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The ownership of extracted files before the task's {@code owner} and {@code group} are applied.
+/**
+ * The ownership of extracted files before the task's {@code owner} and {@code group} are applied.
  *
  * @param creator the owner of files that the task's user creates in the destination
- *
- * @param restored the archive's owners as resolved on the host; empty unless tar runs as root */
+ * @param restored the archive's owners as resolved on the host; empty unless tar runs as root
+ */
 record UnpackedOwnership(Names creator, List<Names> restored) {
     static final UnpackedOwnership UNKNOWN = new UnpackedOwnership(new Names("", ""), List.of());
 
@@ -30,7 +31,9 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
                 .collect(Collectors.joining());
     }
 
-    /** Parses the output of {@link ArchiveScripts#LOOK}, given as lines keyed by their first token. */
+    /**
+     * Parses the output of {@link ArchiveScripts#LOOK}, given as lines keyed by their first token.
+     */
     static UnpackedOwnership parse(Map<String, String> answer) {
         return new UnpackedOwnership(
                         Names.parse(answer.getOrDefault("creator", "")),

@@ -16,21 +16,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The state of an archive's destination directory.
+/**
+ * The state of an archive's destination directory.
  *
  * @param archive the expected entries; none if there is nothing to extract
- *
  * @param folder the canonical path of the directory; empty if it does not exist
- *
  * @param writable whether the task's user may create entries in it
- *
  * @param there the existing entries among the archive's names and their ancestors
- *
  * @param same whether the files' contents match the archive
- *
  * @param later whether the contents depend on earlier tasks in the plan
- *
- * @param ownership the ownership that extracted files would have */
+ * @param ownership the ownership that extracted files would have
+ */
 record UnpackedState(
         ArchiveListing archive,
         Optional<HostPath> folder,
@@ -69,17 +65,15 @@ record UnpackedState(
         there = Map.copyOf(there);
     }
 
-    /** An existing entry.
- *
- * @param mode including the file type bits, as reported by stat
- *
- * @param changed the modification time
- *
- * @param owned whether it has the requested owner and group
- *
- * @param target the target, if it is a link
- *
- * @param isFolder whether it is a directory or a link to one */
+    /**
+     * An existing entry.
+     *
+     * @param mode including the file type bits, as reported by stat
+     * @param changed the modification time
+     * @param owned whether it has the requested owner and group
+     * @param target the target, if it is a link
+     * @param isFolder whether it is a directory or a link to one
+     */
     record Present(
             int mode,
             String changed,
@@ -139,7 +133,10 @@ record UnpackedState(
                 UnpackedOwnership.parse(output));
     }
 
-    /** Splits NUL-terminated fields into fixed-size records, keyed by the last field without its {@code ./} prefix. */
+    /**
+     * Splits NUL-terminated fields into fixed-size records, keyed by the last field without its
+     * {@code ./} prefix.
+     */
     private static Map<String, String[]> named(String text, int fields) {
         Map<String, String[]> named = new HashMap<>();
         String[] words = text.split("\0", -1);
@@ -217,7 +214,9 @@ record UnpackedState(
                 .toList();
     }
 
-    /** The names that extraction creates or replaces. Existing directories keep their permissions. */
+    /**
+     * The names that extraction creates or replaces. Existing directories keep their permissions.
+     */
     List<String> unpackedNames() {
         return Stream.concat(fresh().stream(), replaced().stream()).toList();
     }
@@ -239,17 +238,22 @@ record UnpackedState(
             return Optional.of(
                     new FileOwnership.Obstacle(
                             "there is no directory " + args.dest(),
-                            "create it first: `file: {path: " + args.dest() + ", state: directory}`",
+                            "create it first: `file: {path: "
+                                    + args.dest()
+                                    + ", state: directory}`",
                             Change.Lifted.BY_PROGRAMS));
         }
         Set<String> directories =
                 archive.names().stream()
                         .flatMap(name -> ArchiveListing.above(name).stream())
                         .collect(Collectors.toSet());
-        archive.entries().stream().filter(e -> e.type() == 'd').forEach(e -> directories.add(e.name()));
+        archive.entries().stream()
+                .filter(e -> e.type() == 'd')
+                .forEach(e -> directories.add(e.name()));
         for (Map.Entry<String, Present> entry : there.entrySet()) {
             Optional<String> why =
-                    conflict(entry.getKey(), entry.getValue(), directories.contains(entry.getKey()));
+                    conflict(
+                            entry.getKey(), entry.getValue(), directories.contains(entry.getKey()));
             if (why.isPresent()) {
                 return Optional.of(
                         new FileOwnership.Obstacle(
@@ -272,6 +276,9 @@ record UnpackedState(
         return found.target
                 .filter(target -> isFolder)
                 .filter(target -> !real.in(name).parent().leadsTo(target).isIn(real))
-                .map(target -> "a link to " + target + ", through which the archive would write outside `dest`");
+                .map(target ->
+                        "a link to "
+                                + target
+                                + ", through which the archive would write outside `dest`");
     }
 }

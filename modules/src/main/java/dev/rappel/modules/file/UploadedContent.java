@@ -12,9 +12,11 @@ import java.util.Optional;
 
 /** Content that is uploaded to the host. */
 record UploadedContent(FileContent content) implements NewContent {
-    /** Wraps locally generated text.
- *
- * @param text a string, or a secret containing one */
+    /**
+     * Wraps locally generated text.
+     *
+     * @param text a string, or a secret containing one
+     */
     static UploadedContent of(Value text) {
         return new UploadedContent(FileContent.Inline.of(text));
     }
@@ -35,7 +37,10 @@ record UploadedContent(FileContent content) implements NewContent {
                 && text instanceof Value.Secret;
     }
 
-    /** Reads a local file and verifies it against its hash, so the result is always consistent with the plan. */
+    /**
+     * Reads a local file and verifies it against its hash, so the result is always consistent with
+     * the plan.
+     */
     @Override
     public Optional<String> text() {
         if (content.size() > PathQuery.TEXT_LIMIT) {

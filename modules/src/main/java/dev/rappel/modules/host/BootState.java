@@ -9,17 +9,16 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** The state of a host's current boot and its units.
+/**
+ * The state of a host's current boot and its units.
  *
  * @param id changes with every boot
- *
  * @param root whether the task's user is root
- *
  * @param system systemd's system state, such as {@code starting}
- *
- * @param needs the reasons why the host needs a reboot; empty if there are none or they were not queried
- *
- * @param units services and mounts by name */
+ * @param needs the reasons why the host needs a reboot; empty if there are none or they were not
+ *     queried
+ * @param units services and mounts by name
+ */
 public record BootState(
         String id,
         boolean root,
@@ -27,24 +26,23 @@ public record BootState(
         List<String> needs,
         SequencedMap<String, Unit> units) {
 
-    /** A service or a mount.
- *
- * @param active systemd's ActiveState
- *
- * @param runs whether it has a process, or is mounted
- *
- * @param enabled whether it starts at boot
- *
- * @param triggered whether a socket, timer or similar unit starts it on demand
- *
- * @param manual whether it is only ever started manually */
+    /**
+     * A service or a mount.
+     *
+     * @param active systemd's ActiveState
+     * @param runs whether it has a process, or is mounted
+     * @param enabled whether it starts at boot
+     * @param triggered whether a socket, timer or similar unit starts it on demand
+     * @param manual whether it is only ever started manually
+     */
     public record Unit(
             String active, boolean runs, boolean enabled, boolean triggered, boolean manual) {
         private static Unit of(Map<String, String> properties) {
             String file = properties.getOrDefault("UnitFileState", "");
             boolean triggered = !properties.getOrDefault("TriggeredBy", "").isEmpty();
             boolean wanted =
-                    !(properties.getOrDefault("WantedBy", "") + properties.getOrDefault("RequiredBy", ""))
+                    !(properties.getOrDefault("WantedBy", "")
+                                    + properties.getOrDefault("RequiredBy", ""))
                             .isEmpty();
             return new Unit(
                     properties.getOrDefault("ActiveState", ""),
@@ -61,8 +59,13 @@ public record BootState(
         }
     }
 
-    /** Prints the boot state. $1 whether to check if a reboot is needed. A container keeps the kernel's boot ID, so the start time of PID 1 is included too (field 22 in proc_pid_stat(5)).
- * <p>{@code dnf needs-restarting -r} exits with 1 both if a reboot is needed and if the plugin is missing, so its output is checked instead. */
+    /**
+     * Prints the boot state. $1 whether to check if a reboot is needed. A container keeps the
+     * kernel's boot ID, so the start time of PID 1 is included too (field 22 in proc_pid_stat(5)).
+     *
+     * <p>{@code dnf needs-restarting -r} exits with 1 both if a reboot is needed and if the plugin
+     * is missing, so its output is checked instead.
+     */
     static final String SCRIPT =
             """
             # The boot of a host, and its units
@@ -92,7 +95,8 @@ public record BootState(
     static BootState read(ScriptResult reply) throws Failure {
         List<String> lines = reply.out().lines().toList();
         int units = lines.indexOf("units");
-        Map<String, String> properties = NameValueParser.pairs(lines.subList(0, Math.max(units, 0)));
+        Map<String, String> properties =
+                NameValueParser.pairs(lines.subList(0, Math.max(units, 0)));
         if (!reply.ok() || !properties.containsKey("boot")) {
             throw Failure.of(Failure.Kind.FAILED, "cannot read the host's boot state")
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse(""))
@@ -112,7 +116,12 @@ public record BootState(
         KernelRelease.parse(running)
                 .replacement(values(header, "installed="))
                 .ifPresent(newest ->
-                        needs.add("kernel " + newest + " is installed, but " + running + " is running"));
+                        needs.add(
+                                "kernel "
+                                        + newest
+                                        + " is installed, but "
+                                        + running
+                                        + " is running"));
         return new BootState(
                 properties.get("boot"),
                 properties.getOrDefault("me", "").equals("0"),
@@ -145,7 +154,10 @@ public record BootState(
                 .toList();
     }
 
-    /** Returns the units that are down after a reboot, with their states: enabled units that were running before, and newly failed units. */
+    /**
+     * Returns the units that are down after a reboot, with their states: enabled units that were
+     * running before, and newly failed units.
+     */
     SequencedMap<String, String> missing(BootState before) {
         SequencedMap<String, String> missing = new TreeMap<>();
         before.units.forEach((name, then) -> {

@@ -50,7 +50,10 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
             echo "clock=$(date +%s)"
             """;
 
-    /** The facts by name, without the {@code host.} prefix. Facts that the host does not report are omitted. */
+    /**
+     * The facts by name, without the {@code host.} prefix. Facts that the host does not report are
+     * omitted.
+     */
     public record Facts(SequencedMap<String, Value> values) {
         public Facts {
             values = java.util.Collections.unmodifiableSequencedMap(new LinkedHashMap<>(values));
@@ -88,7 +91,8 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
     static Facts read(ScriptResult reply) throws Failure {
         Map<String, String> output = new HashMap<>(NameValueParser.pairs(reply));
         output.put(
-                "os_family", family(output.getOrDefault("os", ""), output.getOrDefault("os_like", "")));
+                "os_family",
+                family(output.getOrDefault("os", ""), output.getOrDefault("os_like", "")));
         SequencedMap<String, Value> values = new LinkedHashMap<>();
         for (var fact : FactsModuleSpec.FACTS.result()) {
             String text = output.getOrDefault(fact.name(), "").strip();

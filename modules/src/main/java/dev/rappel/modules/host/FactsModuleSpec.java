@@ -11,12 +11,9 @@ public final class FactsModuleSpec {
 
     /** The published facts. Not every host reports all of them. */
     static final DeclaredOutput[] PUBLISHED = {
+        new DeclaredOutput("host.hostname", ValueType.Simple.TEXT, "The host's own name."),
         new DeclaredOutput(
-                "host.hostname", ValueType.Simple.TEXT, "The host's own name."),
-        new DeclaredOutput(
-                "host.os",
-                ValueType.Simple.TEXT,
-                "The distribution's ID, such as `debian`."),
+                "host.os", ValueType.Simple.TEXT, "The distribution's ID, such as `debian`."),
         new DeclaredOutput(
                 "host.os_family",
                 ValueType.Simple.TEXT,
@@ -25,8 +22,7 @@ public final class FactsModuleSpec {
                 "host.os_codename",
                 ValueType.Simple.TEXT,
                 "The release codename, such as `bookworm`; undefined if there is none."),
-        new DeclaredOutput(
-                "host.os_name", ValueType.Simple.TEXT, "The distribution's full name."),
+        new DeclaredOutput("host.os_name", ValueType.Simple.TEXT, "The distribution's full name."),
         new DeclaredOutput(
                 "host.os_version",
                 ValueType.Simple.VERSION,
@@ -36,17 +32,22 @@ public final class FactsModuleSpec {
                 ValueType.Simple.TEXT,
                 "The kernel release, as printed by `uname -r`."),
         new DeclaredOutput(
-                "host.arch", ValueType.Simple.TEXT, "The CPU architecture, such as `x86_64` or `aarch64`."),
-        new DeclaredOutput("host.cpus", ValueType.Simple.WHOLE, "The number of available processors."),
+                "host.arch",
+                ValueType.Simple.TEXT,
+                "The CPU architecture, such as `x86_64` or `aarch64`."),
         new DeclaredOutput(
-                "host.memory", ValueType.Simple.SIZE, "The total usable memory."),
+                "host.cpus", ValueType.Simple.WHOLE, "The number of available processors."),
+        new DeclaredOutput("host.memory", ValueType.Simple.SIZE, "The total usable memory."),
         new DeclaredOutput("host.systemd", ValueType.Simple.VERSION, "The version of systemd."),
         new DeclaredOutput(
                 "host.virtualization",
                 ValueType.Simple.TEXT,
                 "The virtualization type, as printed by `systemd-detect-virt`; `none` on bare metal."),
         new DeclaredOutput("host.user", ValueType.Simple.TEXT, "The user that the task runs as."),
-        new DeclaredOutput("host.boot_id", ValueType.Simple.TEXT, "The kernel's boot ID, which changes with every boot."),
+        new DeclaredOutput(
+                "host.boot_id",
+                ValueType.Simple.TEXT,
+                "The kernel's boot ID, which changes with every boot."),
         new DeclaredOutput(
                 "host.clock",
                 ValueType.Simple.WHOLE,

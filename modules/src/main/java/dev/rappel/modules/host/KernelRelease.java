@@ -9,11 +9,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A kernel release as printed by {@code uname -r}.
+/**
+ * A kernel release as printed by {@code uname -r}.
  *
  * @param version the upstream version and the distribution's revision
- *
- * @param flavor the part that is constant across updates, such as {@code cloud-amd64} */
+ * @param flavor the part that is constant across updates, such as {@code cloud-amd64}
+ */
 record KernelRelease(String name, String version, String flavor) {
     /** Matches {@code 4.18.0-553.16.1.el8_10.x86_64+debug}. */
     private static final Pattern RPM =
@@ -32,7 +33,8 @@ record KernelRelease(String name, String version, String flavor) {
     static KernelRelease parse(String name) {
         Matcher rpm = RPM.matcher(name);
         if (rpm.matches()) {
-            // Letters other than the distribution tag indicate a different kernel package: uek, rt, elrepo.
+            // Letters other than the distribution tag indicate a different kernel package: uek, rt,
+            // elrepo.
             String variant =
                     DISTRIBUTION_TAG.matcher(rpm.group(1)).replaceAll("").replaceAll("[^a-z]", "");
             return new KernelRelease(name, rpm.group(1), variant + "." + rpm.group(2));
@@ -60,7 +62,10 @@ record KernelRelease(String name, String version, String flavor) {
         return SEGMENT.matcher(version).results().map(MatchResult::group).toArray(String[]::new);
     }
 
-    /** As in rpm, a numeric segment is newer than an alphabetic one: {@code 553.16.el8} follows {@code 553.el8}. */
+    /**
+     * As in rpm, a numeric segment is newer than an alphabetic one: {@code 553.16.el8} follows
+     * {@code 553.el8}.
+     */
     private static int compareSegments(String one, String other) {
         boolean oneIsNumber = Character.isDigit(one.charAt(0));
         boolean otherIsNumber = Character.isDigit(other.charAt(0));

@@ -8,8 +8,7 @@ import java.util.Optional;
 
 /** Arguments of {@code reboot}. Names follow Ansible where the meaning is the same. */
 public record RebootArguments(
-        @Doc(
-                        "How long to wait for the host and its services to come back, in seconds.")
+        @Doc("How long to wait for the host and its services to come back, in seconds.")
                 @DefaultValue("600")
                 @ExampleValue("1800")
                 int rebootTimeout,
@@ -39,8 +38,7 @@ public record RebootArguments(
 
     public RebootArguments {
         if (rebootTimeout < 1 || rebootTimeout > MAX_SECONDS) {
-            throw new IllegalArgumentException(
-                    "`reboot_timeout` must be 1 to 86400 seconds");
+            throw new IllegalArgumentException("`reboot_timeout` must be 1 to 86400 seconds");
         }
         if (preRebootDelay < 0
                 || preRebootDelay > MAX_SECONDS

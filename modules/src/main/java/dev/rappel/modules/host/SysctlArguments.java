@@ -23,7 +23,8 @@ public record SysctlArguments(
                 @DefaultValue("true")
                 @ExampleValue("false")
                 boolean reload,
-        @Doc("Whether to apply the value to the running kernel even if the file is already correct.")
+        @Doc(
+                        "Whether to apply the value to the running kernel even if the file is already correct.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean sysctlSet,

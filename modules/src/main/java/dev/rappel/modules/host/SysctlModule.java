@@ -25,19 +25,16 @@ import java.util.Set;
 
 /** Sets a kernel parameter, both at runtime and persistently. */
 public final class SysctlModule implements Module<SysctlArguments, SysctlModule.Setting> {
-    /** The observed state of a parameter.
- *
- * @param path the file that sets it at boot
- *
- * @param file that file's content; empty if it does not exist
- *
- * @param missingDirectory the topmost directory above the file that does not exist
- *
- * @param live the running kernel's value; empty if it has no such parameter
- *
- * @param settable whether the task's user may change the runtime value
- *
- * @param root whether that user is root */
+    /**
+     * The observed state of a parameter.
+     *
+     * @param path the file that sets it at boot
+     * @param file that file's content; empty if it does not exist
+     * @param missingDirectory the topmost directory above the file that does not exist
+     * @param live the running kernel's value; empty if it has no such parameter
+     * @param settable whether the task's user may change the runtime value
+     * @param root whether that user is root
+     */
     public record Setting(
             String path,
             Optional<String> file,
@@ -71,7 +68,12 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                                     ValueType.Simple.TEXT,
                                     "The running kernel's value; empty if it has no such parameter."));
 
-    /** Reads a parameter. $1 name, $2 file or empty. Since version 207 systemd reads only sysctl.d; Debian up to 12, RHEL and SUSE link the old file from there. As in sysctl(8), dots and slashes are swapped if the first separator is a dot: {@code net.ipv4.conf.eth0/5.forwarding}. In a container {@code /proc/sys} may be read-only even for root. */
+    /**
+     * Reads a parameter. $1 name, $2 file or empty. Since version 207 systemd reads only sysctl.d;
+     * Debian up to 12, RHEL and SUSE link the old file from there. As in sysctl(8), dots and
+     * slashes are swapped if the first separator is a dot: {@code net.ipv4.conf.eth0/5.forwarding}.
+     * In a container {@code /proc/sys} may be read-only even for root.
+     */
     private static final String OBSERVE =
             """
             # A setting of the kernel
@@ -96,7 +98,11 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
             fi
             """;
 
-    /** Writes the file unless it was modified in the meantime. $1 file, $2 new content, $3 expected current content (empty if the file may be missing), $4 {@code none} to remove the file instead. */
+    /**
+     * Writes the file unless it was modified in the meantime. $1 file, $2 new content, $3 expected
+     * current content (empty if the file may be missing), $4 {@code none} to remove the file
+     * instead.
+     */
     private static final String WRITE =
             """
             f=$(readlink -m -- "$1") || exit
@@ -187,7 +193,9 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         }
         if (live && !state.settable()) {
             return new Change.Blocked<>(
-                    "the host may not set " + name + ": it is read-only, as is usual in a container",
+                    "the host may not set "
+                            + name
+                            + ": it is read-only, as is usual in a container",
                     "set it on the container's host, or use `reload: false` to only write the file");
         }
         List<Act> acts = new ArrayList<>();
@@ -227,7 +235,10 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         return ScriptFactory.step("sysctl -q -w \"$1=$2\"", name, value);
     }
 
-    /** Returns the file's content with exactly one line for the parameter, or none if it should be absent. */
+    /**
+     * Returns the file's content with exactly one line for the parameter, or none if it should be
+     * absent.
+     */
     private static String edited(String text, SysctlArguments args) {
         String wanted = args.name() + " = " + args.value().orElse("").strip();
         boolean present = args.state() == SysctlArguments.State.PRESENT;

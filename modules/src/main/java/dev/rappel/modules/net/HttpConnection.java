@@ -21,7 +21,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
-/** A keep-alive HTTP/1.1 connection that sends requests one at a time and reconnects when necessary. Thread-safe. */
+/**
+ * A keep-alive HTTP/1.1 connection that sends requests one at a time and reconnects when necessary.
+ * Thread-safe.
+ */
 public final class HttpConnection implements AutoCloseable {
 
     private final NettyBridge bridge;
@@ -31,9 +34,11 @@ public final class HttpConnection implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private Optional<Link> open = Optional.empty();
 
-    /** The server to connect to.
- *
- * @param name the name that its certificate must match */
+    /**
+     * The server to connect to.
+     *
+     * @param name the name that its certificate must match
+     */
     public record Server(String authority, String name, int port, Tls tls) {}
 
     /** Creates the TLS context lazily; empty for plain HTTP. */
@@ -42,15 +47,19 @@ public final class HttpConnection implements AutoCloseable {
         Optional<SslContext> context() throws Failure;
     }
 
-    /** Builds a failure from the requested path, the reason, and the last connection error, if any. */
+    /**
+     * Builds a failure from the requested path, the reason, and the last connection error, if any.
+     */
     @FunctionalInterface
     public interface Failures {
         Failure of(String path, String why, Optional<Failure> trouble);
     }
 
-    /** Creates a connection that is opened by its first request.
- *
- * @param onClose runs when this is closed */
+    /**
+     * Creates a connection that is opened by its first request.
+     *
+     * @param onClose runs when this is closed
+     */
     public HttpConnection(NettyBridge bridge, Server server, Failures failures, Runnable onClose) {
         this.bridge = bridge;
         this.server = server;

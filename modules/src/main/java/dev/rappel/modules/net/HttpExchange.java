@@ -35,9 +35,11 @@ public final class HttpExchange {
         this.channel = channel;
     }
 
-    /** Sends the request and waits for the complete response.
- *
- * @throws IOException with a user-facing message if there is no valid response */
+    /**
+     * Sends the request and waits for the complete response.
+     *
+     * @throws IOException with a user-facing message if there is no valid response
+     */
     public static HttpReply send(ByteChannel channel, FullHttpRequest request) throws IOException {
         HttpExchange exchange = new HttpExchange(channel);
         try {
@@ -60,7 +62,8 @@ public final class HttpExchange {
         try {
             return readResponse();
         } catch (TooLongFrameException e) {
-            throw new IOException("the response is larger than " + (MAX_BODY_BYTES >> 20) + " MiB", e);
+            throw new IOException(
+                    "the response is larger than " + (MAX_BODY_BYTES >> 20) + " MiB", e);
         }
     }
 

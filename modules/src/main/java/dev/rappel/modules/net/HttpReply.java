@@ -7,11 +7,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An HTTP response.
+/**
+ * An HTTP response.
  *
  * @param headers keyed by lowercase name
- *
- * @param text the body */
+ * @param text the body
+ */
 public record HttpReply(int status, Map<String, String> headers, String text) {
     private static final Pattern CHARSET =
             Pattern.compile("charset=\"?([A-Za-z0-9._:-]+)", Pattern.CASE_INSENSITIVE);

@@ -31,7 +31,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Relays bytes between a Netty channel and a connection tunneled through a host. The relay is in-process, so there is no port or socket file that other local users could reach. */
+/**
+ * Relays bytes between a Netty channel and a connection tunneled through a host. The relay is
+ * in-process, so there is no port or socket file that other local users could reach.
+ */
 public final class NettyBridge implements AutoCloseable {
     /** Opens a connection through the host. */
     @FunctionalInterface
@@ -56,11 +59,12 @@ public final class NettyBridge implements AutoCloseable {
     /** For each open connection, the action that closes it. */
     final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
-    /** Starts the bridge.
- *
- * @param first an open connection for the first client; empty to connect lazily
- *
- * @param dial opens further connections */
+    /**
+     * Starts the bridge.
+     *
+     * @param first an open connection for the first client; empty to connect lazily
+     * @param dial opens further connections
+     */
     public NettyBridge(Optional<ByteChannel> first, Dial dial) {
         this.dial = dial;
         opened.set(first);
@@ -150,7 +154,8 @@ public final class NettyBridge implements AutoCloseable {
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             try {
-                if (bytes.isReadable()) { // TLS also writes empty buffers, which would look like END
+                if (bytes
+                        .isReadable()) { // TLS also writes empty buffers, which would look like END
                     outgoing.add(ByteBufUtil.getBytes(bytes));
                 }
             } finally {

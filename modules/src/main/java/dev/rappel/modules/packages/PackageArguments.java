@@ -31,8 +31,7 @@ public record PackageArguments(
                         "The maximum age of apt's package lists in seconds; older lists are refreshed as with `update_cache`. Other package managers apply their own expiry.")
                 @ExampleValue("3600")
                 Optional<Integer> cacheValidTime,
-        @Doc(
-                        "Whether to install recommended packages. Default: the host's setting.")
+        @Doc("Whether to install recommended packages. Default: the host's setting.")
                 @ExampleValue("false")
                 Optional<Boolean> installRecommends,
         @Doc(
@@ -76,18 +75,19 @@ public record PackageArguments(
             }
         }
         if (name.contains("*") && (name.size() > 1 || state != State.LATEST)) {
-            throw new IllegalArgumentException("`*` must be the only name and needs `state: latest`");
+            throw new IllegalArgumentException(
+                    "`*` must be the only name and needs `state: latest`");
         }
         if (state != State.PRESENT && name.stream().anyMatch(one -> one.contains("="))) {
             throw new IllegalArgumentException("a version is only valid with `state: present`");
         }
         EnvironmentNames.check(environment.keySet());
         if (cacheValidTime.filter(age -> age < 0).isPresent()) {
-            throw new IllegalArgumentException("`cache_valid_time` must be a non-negative number of seconds");
+            throw new IllegalArgumentException(
+                    "`cache_valid_time` must be a non-negative number of seconds");
         }
         if (lockTimeout < 0 || lockTimeout > 86_400) {
-            throw new IllegalArgumentException(
-                    "`lock_timeout` must be 0 to 86400 seconds");
+            throw new IllegalArgumentException("`lock_timeout` must be 0 to 86400 seconds");
         }
         if (deadline.isNegative() || deadline.isZero()) {
             throw new IllegalArgumentException("`deadline` must be greater than 0");
@@ -103,11 +103,12 @@ public record PackageArguments(
         return name.contains("*");
     }
 
-    /** Returns the version that a package should have after this task; empty if it should be absent.
- *
- * @param there the change that earlier tasks make to it
- *
- * @param own the change that this task would make without them */
+    /**
+     * Returns the version that a package should have after this task; empty if it should be absent.
+     *
+     * @param there the change that earlier tasks make to it
+     * @param own the change that this task would make without them
+     */
     Optional<String> wanted(PackagePlan.Changed there, Optional<PackagePlan.Changed> own) {
         Optional<String> version =
                 name.stream()

@@ -15,19 +15,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The changes that the host's package manager would make.
+/**
+ * The changes that the host's package manager would make.
  *
  * @param root whether the task's user may change packages
- *
  * @param changes in the package manager's order
- *
  * @param available the {@code name=version} of those packages that the repositories still offer
- *
  * @param configured removed packages whose configuration files remain
- *
  * @param stale whether the package lists need a refresh, for a task that names no package
- *
- * @param units the services of the changed packages */
+ * @param units the services of the changed packages
+ */
 public record PackagePlan(
         boolean root,
         List<Changed> changes,
@@ -45,11 +42,12 @@ public record PackagePlan(
         return new PackagePlan(root, changes, available, configured, stale, predicted);
     }
 
-    /** The change to one package.
- *
- * @param before the installed version; empty if not installed
- *
- * @param after the resulting version; empty if removed */
+    /**
+     * The change to one package.
+     *
+     * @param before the installed version; empty if not installed
+     * @param after the resulting version; empty if removed
+     */
     public record Changed(String name, Optional<String> before, Optional<String> after) {
         /** Formats the change for a list that mixes installs, upgrades and removals. */
         String text() {
@@ -180,7 +178,10 @@ public record PackagePlan(
                 .with(PackageUnits.parse(rest));
     }
 
-    /** Builds a failure from the package manager's error: apt's {@code E:} line or dnf's {@code Error:} line. */
+    /**
+     * Builds a failure from the package manager's error: apt's {@code E:} line or dnf's {@code
+     * Error:} line.
+     */
     private static Failure refused(ScriptResult reply) {
         String why =
                 reply.lines().stream()
@@ -230,7 +231,11 @@ public record PackagePlan(
         return changes;
     }
 
-    /** Parses dnf's transaction table, which has a heading for each kind of change. A long name wraps, with the remaining columns on the next line. Obsoleted packages are listed below their replacement, as are the old versions of upgraded packages in dnf 5. */
+    /**
+     * Parses dnf's transaction table, which has a heading for each kind of change. A long name
+     * wraps, with the remaining columns on the next line. Obsoleted packages are listed below their
+     * replacement, as are the old versions of upgraded packages in dnf 5.
+     */
     private static List<Changed> dnf(List<String> lines, Map<String, String> installed) {
         List<Changed> changes = new ArrayList<>();
         List<Changed> replaced = new ArrayList<>();
@@ -311,7 +316,10 @@ public record PackagePlan(
         return changes;
     }
 
-    /** Returns the attributes of each {@code solvable} element, plus its parent element as {@code in}. */
+    /**
+     * Returns the attributes of each {@code solvable} element, plus its parent element as {@code
+     * in}.
+     */
     private static List<Map<String, String>> solvables(String xml) {
         List<Map<String, String>> found = new ArrayList<>();
         String in = "";

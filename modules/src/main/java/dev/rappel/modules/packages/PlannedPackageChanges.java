@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The effect of changing packages, after which the host may need a reboot and services a restart. */
+/**
+ * The effect of changing packages, after which the host may need a reboot and services a restart.
+ */
 public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implements Effect {
     public PlannedPackageChanges {
         changes = List.copyOf(changes);

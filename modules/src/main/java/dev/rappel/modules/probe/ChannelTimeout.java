@@ -14,9 +14,11 @@ import java.util.concurrent.TimeoutException;
 final class ChannelTimeout {
     private ChannelTimeout() {}
 
-    /** Runs the I/O and then closes the channel.
- *
- * @throws SocketTimeoutException if it takes too long */
+    /**
+     * Runs the I/O and then closes the channel.
+     *
+     * @throws SocketTimeoutException if it takes too long
+     */
     static <T> T talk(ByteChannel channel, Duration time, Callable<T> talk)
             throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);

@@ -16,10 +16,16 @@ import java.util.regex.Pattern;
 final class PathProbe {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
-    /** The number of polls per script run, about one second's worth, so that progress can be reported in between. */
+    /**
+     * The number of polls per script run, about one second's worth, so that progress can be
+     * reported in between.
+     */
     static final int LOOKS = 20;
 
-    /** Polls a path. $1 path, $2 whether the content matters, $3 the previous stamp, $4 the maximum number of polls. */
+    /**
+     * Polls a path. $1 path, $2 whether the content matters, $3 the previous stamp, $4 the maximum
+     * number of polls.
+     */
     private static final String SCRIPT =
             """
             i=0
@@ -47,7 +53,10 @@ final class PathProbe {
 
     private PathProbe() {}
 
-    /** Returns a script that polls until the file's stamp differs from {@code before}, at most {@code polls} times. */
+    /**
+     * Returns a script that polls until the file's stamp differs from {@code before}, at most
+     * {@code polls} times.
+     */
     static Script script(WaitForArguments args, String before, int polls) {
         return Script.of(
                 SCRIPT,

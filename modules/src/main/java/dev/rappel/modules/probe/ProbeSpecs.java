@@ -28,7 +28,9 @@ public final class ProbeSpecs {
                                     ValueType.Simple.DECIMAL,
                                     "The time waited, in seconds."),
                             new DeclaredOutput(
-                                    "state", ValueType.Simple.TEXT, "The state that was waited for."));
+                                    "state",
+                                    ValueType.Simple.TEXT,
+                                    "The state that was waited for."));
 
     public static final ModuleSpec<UriArguments> URI =
             ModuleSpec.of(

@@ -23,14 +23,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Sends an HTTP request from a host and follows redirects, using a new connection for each request.
+/**
+ * Sends an HTTP request from a host and follows redirects, using a new connection for each request.
  *
  * @param tls used only for https URLs
- *
- * @param timeout the total time limit, including redirects */
+ * @param timeout the total time limit, including redirects
+ */
 record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
     private static final int MAX_REDIRECTS = 5;
-    private static final Set<String> SAFE_HEADERS = Set.of("accept", "accept-language", "user-agent");
+    private static final Set<String> SAFE_HEADERS =
+            Set.of("accept", "accept-language", "user-agent");
     private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
 
     /** Creates the TLS settings lazily. */
@@ -39,19 +41,22 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
         TlsSettings client() throws Failure;
     }
 
-    /** An HTTP request.
- *
- * @param enough the statuses that count as final, even if they are redirects */
+    /**
+     * An HTTP request.
+     *
+     * @param enough the statuses that count as final, even if they are redirects
+     */
     record Request(String method, Map<String, String> headers, String body, Set<Integer> enough) {}
 
     /** A response and the URL it came from after redirects. */
     record Answered(RequestTarget target, HttpReply answer) {}
 
-    /** Sends the request, following redirects for GET and HEAD.
- *
- * @throws IOException with a user-facing message if there is no complete response in time
- *
- * @throws Failure if the host cannot connect to the server */
+    /**
+     * Sends the request, following redirects for GET and HEAD.
+     *
+     * @throws IOException with a user-facing message if there is no complete response in time
+     * @throws Failure if the host cannot connect to the server
+     */
     Answered ask(RequestTarget first, Request request)
             throws Failure, IOException, InterruptedException {
         Countdown time = new Countdown(timeout);

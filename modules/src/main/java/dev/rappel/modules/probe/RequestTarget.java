@@ -7,19 +7,25 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The target of a request.
+/**
+ * The target of a request.
  *
  * @param host a host name or IP address, without brackets
- *
- * @param path including the query; never empty */
+ * @param path including the query; never empty
+ */
 record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
-    /** Matches an authority, including names with {@code _}, which Docker and Windows use but {@link URI} rejects. */
+    /**
+     * Matches an authority, including names with {@code _}, which Docker and Windows use but {@link
+     * URI} rejects.
+     */
     private static final Pattern SERVER =
             Pattern.compile("(\\[[^]]+]|[A-Za-z0-9._-]+)(?::([0-9]{0,6}))?");
 
-    /** Parses a URL.
- *
- * @throws IllegalArgumentException if it is not a valid http or https URL */
+    /**
+     * Parses a URL.
+     *
+     * @throws IllegalArgumentException if it is not a valid http or https URL
+     */
     static RequestTarget of(String url) {
         URI uri;
         try {
@@ -40,7 +46,9 @@ record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
         Matcher server = SERVER.matcher(authority);
         if (!server.matches()) {
             throw new IllegalArgumentException(
-                    authority.isEmpty() ? "`url` has no host" : "`" + authority + "` is not a valid host");
+                    authority.isEmpty()
+                            ? "`url` has no host"
+                            : "`" + authority + "` is not a valid host");
         }
         String host = server.group(1);
         boolean tls = scheme.equals("https");
@@ -65,9 +73,11 @@ record RequestTarget(URI uri, boolean tls, String host, int port, String path) {
         return port == (tls ? 443 : 80) ? name : name + ":" + port;
     }
 
-    /** Resolves the target of a redirect.
- *
- * @throws IllegalArgumentException if the location is invalid */
+    /**
+     * Resolves the target of a redirect.
+     *
+     * @throws IllegalArgumentException if the location is invalid
+     */
     RequestTarget to(String location) {
         return of(uri.resolve(location).toString());
     }

@@ -29,14 +29,14 @@ public record UriArguments(
         @Doc("The request body.") @ExampleValue("{drain: true}") Optional<Value> body,
         @Doc("The format of the body.") @DefaultValue("raw") @ExampleValue("json")
                 BodyFormat bodyFormat,
-        @Doc("HTTP request headers.") @DefaultValue("{}") @ExampleValue("{Accept: application/json}")
+        @Doc("HTTP request headers.")
+                @DefaultValue("{}")
+                @ExampleValue("{Accept: application/json}")
                 Map<String, String> headers,
-        @Doc("The request timeout in seconds.") @DefaultValue("30") @ExampleValue("5")
-                int timeout,
+        @Doc("The request timeout in seconds.") @DefaultValue("30") @ExampleValue("5") int timeout,
         @Doc("Whether to include the response body in the result.") @DefaultValue("false")
                 boolean returnContent,
-        @Doc("Whether to verify the server's certificate and host name.")
-                @DefaultValue("true")
+        @Doc("Whether to verify the server's certificate and host name.") @DefaultValue("true")
                 boolean validateCerts,
         @InterpretedAs(ArgumentTextKind.FILE)
                 @Doc("A local file with the CA certificates to trust.")
@@ -47,8 +47,7 @@ public record UriArguments(
                 @ExampleValue("certs/client.pem")
                 Optional<String> clientCert,
         @InterpretedAs(ArgumentTextKind.FILE)
-                @Doc(
-                        "A local file with the client's private key. Default: `client_cert`.")
+                @Doc("A local file with the client's private key. Default: `client_cert`.")
                 @ExampleValue("certs/client.key")
                 Optional<String> clientKey) {
 
@@ -60,14 +59,17 @@ public record UriArguments(
         RequestTarget.of(url);
         if (!method.matches("[A-Z]{1,20}")) {
             throw new IllegalArgumentException(
-                    "`method` must be an uppercase HTTP method such as `GET`, not `" + method + "`");
+                    "`method` must be an uppercase HTTP method such as `GET`, not `"
+                            + method
+                            + "`");
         }
         if (method.equals("CONNECT") || method.equals("TRACE")) {
             throw new IllegalArgumentException("`" + method + "` is not a supported method");
         }
         statusCode = List.copyOf(statusCode);
         if (statusCode.isEmpty() || statusCode.stream().anyMatch(s -> s < 200 || s > 599)) {
-            throw new IllegalArgumentException("`status_code` must list one or more statuses from 200 to 599");
+            throw new IllegalArgumentException(
+                    "`status_code` must list one or more statuses from 200 to 599");
         }
         for (var header : headers.entrySet()) {
             String name = header.getKey();

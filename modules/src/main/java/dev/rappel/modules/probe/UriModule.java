@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Sends an HTTP request from the task's host. Read-only requests are sent during observation, so a plan sees the response too; other requests are sent exactly once. */
+/**
+ * Sends an HTTP request from the task's host. Read-only requests are sent during observation, so a
+ * plan sees the response too; other requests are sent exactly once.
+ */
 public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> {
     @Override
     public ModuleSpec<UriArguments> spec() {
@@ -123,7 +126,8 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     private static String body(UriArguments args) {
         Value body = args.body().orElse(new Value.Text(""));
         Value open = body instanceof Value.Secret hidden ? hidden.reveal() : body;
-        // A string is sent unchanged even with the JSON format, because it is assumed to be JSON already.
+        // A string is sent unchanged even with the JSON format, because it is assumed to be JSON
+        // already.
         return switch (open) {
             case Value.Text(String text) -> text;
             case Value _ when args.bodyFormat() == UriArguments.BodyFormat.JSON ->

@@ -7,15 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of a request.
+/**
+ * The result of a request.
  *
  * @param status the HTTP status; -1 if there was no response
- *
  * @param result the task's result fields
- *
  * @param trouble the error, if there was no response
- *
- * @param shown the first lines of the body, shown if the status is unexpected */
+ * @param shown the first lines of the body, shown if the status is unexpected
+ */
 public record UriResult(
         int status, Value.Fields result, Optional<String> trouble, List<String> shown) {
     private static final int LINES = 8;
@@ -58,7 +57,9 @@ public record UriResult(
                 List.of());
     }
 
-    /** Restores the result of the request that this task already sent, so that it is not repeated. */
+    /**
+     * Restores the result of the request that this task already sent, so that it is not repeated.
+     */
     static UriResult given(Value.Fields result) {
         long status =
                 result.fields().get("status") instanceof Value.Whole whole ? whole.number() : -1;

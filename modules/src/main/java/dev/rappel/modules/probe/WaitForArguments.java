@@ -37,7 +37,9 @@ public record WaitForArguments(
                 @DefaultValue("0")
                 @ExampleValue("2")
                 int delay,
-        @Doc("The timeout for each connection attempt, in seconds.") @DefaultValue("5") @ExampleValue("1")
+        @Doc("The timeout for each connection attempt, in seconds.")
+                @DefaultValue("5")
+                @ExampleValue("1")
                 int connectTimeout) {
 
     private static final int MAX_TIMEOUT_SECONDS = (int) Duration.ofDays(7).toSeconds();
@@ -50,7 +52,8 @@ public record WaitForArguments(
             throw new IllegalArgumentException("`host` must be a host name or address");
         }
         if (path.isPresent() && (!path.get().startsWith("/") || path.get().indexOf('\0') >= 0)) {
-            throw new IllegalArgumentException("`path` must be an absolute path on the task's host");
+            throw new IllegalArgumentException(
+                    "`path` must be an absolute path on the task's host");
         }
         if (timeout < 1 || timeout > MAX_TIMEOUT_SECONDS) {
             throw new IllegalArgumentException(

@@ -22,11 +22,12 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     /** Including the round trip to the host, gives about 20 polls per second. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
 
-    /** The state of the wait.
- *
- * @param so whether the condition is met
- *
- * @param outcome the result of this task's wait; empty before it has run */
+    /**
+     * The state of the wait.
+     *
+     * @param so whether the condition is met
+     * @param outcome the result of this task's wait; empty before it has run
+     */
     public record Waited(boolean so, Optional<Value.Fields> outcome) {}
 
     @Override

@@ -2,13 +2,21 @@ package dev.rappel.modules.systemd;
 
 import java.util.Collection;
 
-/** Finds the units that stop together with a given unit, such as those with {@code Requires=} on it, so that plans can list them and scripts can start them again. */
+/**
+ * Finds the units that stop together with a given unit, such as those with {@code Requires=} on it,
+ * so that plans can list them and scripts can start them again.
+ */
 public final class DependentUnits {
     private DependentUnits() {}
 
-    /** {@code dependents UNIT} prints the active units that are transitively stopped or restarted with that unit, one per line with the binding directive, such as {@code web.service Requires=}. {@code requiring UNIT} prints only the names. */
-    // The dependencies that propagate a stop are listed in systemd's unit-dependency-atom.c; before v249
-// in transaction.c, without PropagatesStopTo.
+    /**
+     * {@code dependents UNIT} prints the active units that are transitively stopped or restarted
+     * with that unit, one per line with the binding directive, such as {@code web.service
+     * Requires=}. {@code requiring UNIT} prints only the names.
+     */
+    // The dependencies that propagate a stop are listed in systemd's unit-dependency-atom.c; before
+    // v249
+    // in transaction.c, without PropagatesStopTo.
     public static final String SCRIPT =
             """
             dependents() {
@@ -48,9 +56,12 @@ public final class DependentUnits {
             requiring() { dependents "$1" | cut -d ' ' -f 1; }
             """;
 
-    /** Returns the suffix for "restart" or "stop" that lists the affected units; empty if there are none.
- *
- * @param dependents lines as printed by {@code dependents} */
+    /**
+     * Returns the suffix for "restart" or "stop" that lists the affected units; empty if there are
+     * none.
+     *
+     * @param dependents lines as printed by {@code dependents}
+     */
     public static String words(Collection<String> dependents) {
         return dependents.isEmpty()
                 ? ""

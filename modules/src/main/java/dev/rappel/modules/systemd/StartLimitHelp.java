@@ -2,11 +2,16 @@ package dev.rappel.modules.systemd;
 
 import java.util.List;
 
-/** Builds the hint for a unit that hit its start rate limit. systemd refuses manual starts too until the counter is reset; tasks reset it automatically. */
+/**
+ * Builds the hint for a unit that hit its start rate limit. systemd refuses manual starts too until
+ * the counter is reset; tasks reset it automatically.
+ */
 public final class StartLimitHelp {
     private StartLimitHelp() {}
 
-    /** Returns a hint if the journal shows that the start limit was hit, or else an empty string. */
+    /**
+     * Returns a hint if the journal shows that the start limit was hit, or else an empty string.
+     */
     public static String help(String unit, List<String> journal) {
         return journal.stream()
                         .anyMatch(line -> line.contains("Start request repeated too quickly"))

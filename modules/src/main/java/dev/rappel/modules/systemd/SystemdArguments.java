@@ -56,7 +56,9 @@ public record SystemdArguments(
         for (String file : dropIns.keySet()) {
             if (!file.matches("[A-Za-z0-9_@:-][A-Za-z0-9_.@:-]*\\.conf")) {
                 throw new IllegalArgumentException(
-                        "a drop-in's name must end in `.conf` and contain no directory: `" + file + "`");
+                        "a drop-in's name must end in `.conf` and contain no directory: `"
+                                + file
+                                + "`");
             }
         }
         reads = List.copyOf(reads);

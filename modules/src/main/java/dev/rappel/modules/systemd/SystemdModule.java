@@ -68,7 +68,10 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 script, reply -> UnitStateReader.read(unit(call), reply, call));
     }
 
-    /** Applies earlier acts. Changing a file that the process was started from marks the process as outdated. */
+    /**
+     * Applies earlier acts. Changing a file that the process was started from marks the process as
+     * outdated.
+     */
     @Override
     public UnitState predict(
             UnitState observed, ModuleCall<SystemdArguments> call, List<Act> earlier) {
@@ -124,7 +127,10 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 .differs(true);
     }
 
-    /** Whether an act retargets or removes a link or directory in the file's path. Creating a directory or changing its permissions does not affect the file. */
+    /**
+     * Whether an act retargets or removes a link or directory in the file's path. Creating a
+     * directory or changing its permissions does not affect the file.
+     */
     private static boolean redirectsPath(String file, Act act) {
         return (act.kind() == Act.Kind.REMOVE
                         || act.effects(PlannedLink.class).findAny().isPresent())
@@ -139,7 +145,10 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                         .matches(Path.of(path));
     }
 
-    /** A service may create files at startup, and starts or stops other units through its dependencies. */
+    /**
+     * A service may create files at startup, and starts or stops other units through its
+     * dependencies.
+     */
     @Override
     public boolean changesAnything(ModuleCall<SystemdArguments> call, List<Act> acts) {
         return acts.stream().anyMatch(UnitChangePlanner::isAboutWhatRuns);
@@ -200,7 +209,11 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 : Duration.ZERO;
     }
 
-    /** Identifies what is running: the main PID, or the InvocationID for a unit without a main process, such as an init script. A socket- or timer-activated service may exit when idle and return with a new PID, so for those only a failure counts. */
+    /**
+     * Identifies what is running: the main PID, or the InvocationID for a unit without a main
+     * process, such as an init script. A socket- or timer-activated service may exit when idle and
+     * return with a new PID, so for those only a failure counts.
+     */
     @Override
     public Optional<String> process(UnitState state, ModuleCall<SystemdArguments> call) {
         if (isStarted(call) && state.onDemand()) {

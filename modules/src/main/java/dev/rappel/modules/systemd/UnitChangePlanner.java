@@ -57,7 +57,9 @@ final class UnitChangePlanner {
             String errors = state.get(BAD).replace("|", "; ");
             return new Change.Blocked<>(
                     "systemd rejects " + state.unit() + (errors.isEmpty() ? "" : ": " + errors),
-                    "correct the unit; `systemd-analyze verify " + state.unit() + "` shows the details",
+                    "correct the unit; `systemd-analyze verify "
+                            + state.unit()
+                            + "` shows the details",
                     Change.Lifted.BY_ACTS);
         }
         if (wanted && !state.known() && !state.get("LoadState").equals("masked")) {
@@ -203,7 +205,10 @@ final class UnitChangePlanner {
                 acts, expected, restart || start ? SystemdModule.later() : Set.of());
     }
 
-    /** Whether the unit completed successfully after this task started it: a oneshot that does not remain active, or an on-demand service that exits when idle. */
+    /**
+     * Whether the unit completed successfully after this task started it: a oneshot that does not
+     * remain active, or an on-demand service that exits when idle.
+     */
     private static boolean ran(UnitState state, ModuleCall<SystemdArguments> call) {
         return hasStarted(call)
                 && (state.get("Type").equals("oneshot") || state.onDemand())

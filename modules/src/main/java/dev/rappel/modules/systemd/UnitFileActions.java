@@ -1,7 +1,12 @@
 package dev.rappel.modules.systemd;
 
-/** Scripts that enable, disable, mask and unmask units, and roll these actions back.
- * <p>The inverse {@code systemctl} verb would not restore the previous state, because the actions also change links of other units ({@code Also=}) and links that no unit declares ({@code add-wants}, {@code link}). So the scripts record and restore the links themselves. */
+/**
+ * Scripts that enable, disable, mask and unmask units, and roll these actions back.
+ *
+ * <p>The inverse {@code systemctl} verb would not restore the previous state, because the actions
+ * also change links of other units ({@code Also=}) and links that no unit declares ({@code
+ * add-wants}, {@code link}). So the scripts record and restore the links themselves.
+ */
 final class UnitFileActions {
     private UnitFileActions() {}
 
@@ -15,7 +20,9 @@ final class UnitFileActions {
             changed() { links | comm -3 "$note" - > "$note.changed.new" && mv -f "$note.changed.new" "$note.changed"; }
             """;
 
-    /** Runs the action and records the changed links. $1 unit, $2 enable, disable, mask or unmask. */
+    /**
+     * Runs the action and records the changed links. $1 unit, $2 enable, disable, mask or unmask.
+     */
     static final String CHANGE =
             COMMON
                     + """

@@ -14,7 +14,9 @@ final class UnitFileMatcher {
         return names(units).anyMatch(name -> path.endsWith(UNIT_DIRECTORY + name));
     }
 
-    /** Whether the path is a drop-in for one of the units, its template, or all units of its type. */
+    /**
+     * Whether the path is a drop-in for one of the units, its template, or all units of its type.
+     */
     static boolean isDropIn(String path, String units) {
         return Stream.concat(
                         names(units), names(units).map(n -> n.substring(n.lastIndexOf('.') + 1)))

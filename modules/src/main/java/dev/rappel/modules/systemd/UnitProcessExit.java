@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a unit's process exited.
+/**
+ * How a unit's process exited.
  *
  * @param process its role in the unit
- *
  * @param killed whether it was killed by a signal
- *
- * @param status the signal number or exit status */
+ * @param status the signal number or exit status
+ */
 record UnitProcessExit(Part process, boolean killed, String status) {
     /** The role of a process in its unit. */
     enum Part {
@@ -28,13 +28,19 @@ record UnitProcessExit(Part process, boolean killed, String status) {
         }
     }
 
-    /** Matches systemd's locale-independent journal messages for starts and process exits. Versions before 240 omit a comma. */
+    /**
+     * Matches systemd's locale-independent journal messages for starts and process exits. Versions
+     * before 240 omit a comma.
+     */
     private static final Pattern LOGGED =
             Pattern.compile(
                     "^Start(?:ing|ed) |(Main|Control) process exited, code=(exited|killed|dumped),? status=([0-9]+)",
                     Pattern.MULTILINE);
 
-    /** Returns the last exit in a unit's journal. Ignores cleanup commands such as {@code ExecStopPost}, which are not the cause. */
+    /**
+     * Returns the last exit in a unit's journal. Ignores cleanup commands such as {@code
+     * ExecStopPost}, which are not the cause.
+     */
     static Optional<UnitProcessExit> last(List<String> journal) {
         Matcher exit = LOGGED.matcher(String.join("\n", journal));
         Optional<UnitProcessExit> last = Optional.empty();
@@ -56,7 +62,10 @@ record UnitProcessExit(Part process, boolean killed, String status) {
         return last;
     }
 
-    /** Returns the exit recorded in a unit's properties; empty if the process is running or the unit has none. */
+    /**
+     * Returns the exit recorded in a unit's properties; empty if the process is running or the unit
+     * has none.
+     */
     static Optional<UnitProcessExit> of(Map<String, String> properties) {
         String code = properties.getOrDefault("ExecMainCode", "0");
         // CLD_EXITED, CLD_KILLED and CLD_DUMPED of waitid(2).

@@ -1,12 +1,25 @@
 package dev.rappel.modules.systemd;
 
-/** The script that reads the state of a unit. It prefers shell builtins, because each process started costs 1 to 2 ms per host and task. */
+/**
+ * The script that reads the state of a unit. It prefers shell builtins, because each process
+ * started costs 1 to 2 ms per host and task.
+ */
 final class UnitQuery {
     private UnitQuery() {}
 
-    /** Shared shell functions. $1 unit; READS lists the service's own files, one per line.
- * <p>{@code load} reads the systemd properties and sets {@code files} to the files that the unit is started from, including missing ones. {@code reload} is {@code yes} if the unit needs a daemon-reload, and {@code triggered} if only a unit that it triggers does.
- * <p>The files that a process was started from are recorded under {@code /run/rappel/units} with its InvocationID; without a record, file timestamps are used. A {@code stamp} (ctime, device, inode and size) shows that a file is unchanged since it was hashed. The record has three parts: the InvocationID with a hash of all contents, the stamps, and after a separator line each stamp with its file's hash. */
+    /**
+     * Shared shell functions. $1 unit; READS lists the service's own files, one per line.
+     *
+     * <p>{@code load} reads the systemd properties and sets {@code files} to the files that the
+     * unit is started from, including missing ones. {@code reload} is {@code yes} if the unit needs
+     * a daemon-reload, and {@code triggered} if only a unit that it triggers does.
+     *
+     * <p>The files that a process was started from are recorded under {@code /run/rappel/units}
+     * with its InvocationID; without a record, file timestamps are used. A {@code stamp} (ctime,
+     * device, inode and size) shows that a file is unchanged since it was hashed. The record has
+     * three parts: the InvocationID with a hash of all contents, the stamps, and after a separator
+     * line each stamp with its file's hash.
+     */
     static final String COMMON =
             UnreadUnitFiles.SCRIPT
                     + """
@@ -175,7 +188,11 @@ final class UnitQuery {
                     remember() { recall && stamps && print && keep; }
                     """;
 
-    /** Prints this unit's failed dependents with their failure times, except those with a pending job. For example, Debian's {@code postgresql} runs nothing itself and stays active even if {@code postgresql@16-main} fails. */
+    /**
+     * Prints this unit's failed dependents with their failure times, except those with a pending
+     * job. For example, Debian's {@code postgresql} runs nothing itself and stays active even if
+     * {@code postgresql@16-main} fails.
+     */
     static final String FAILED_DEPENDENTS =
             """
             failed_dependents() {

@@ -12,9 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rolls back a unit: its files immediately, and its process once all files on the host are restored. */
+/**
+ * Rolls back a unit: its files immediately, and its process once all files on the host are
+ * restored.
+ */
 final class UnitRollback {
-    /** The minimum start timeout. A slow service is slow during rollback too, and systemd enforces its own limit. */
+    /**
+     * The minimum start timeout. A slow service is slow during rollback too, and systemd enforces
+     * its own limit.
+     */
     private static final Duration MIN_START_TIMEOUT = Duration.ofMinutes(10);
 
     private UnitRollback() {}
@@ -76,7 +82,10 @@ final class UnitRollback {
         return time.compareTo(MIN_START_TIMEOUT) < 0 ? MIN_START_TIMEOUT : time;
     }
 
-    /** Returns the previous InvocationID; empty if the unit was neither active nor activating. systemd before 232 has no such ID, so the unit is always restarted. */
+    /**
+     * Returns the previous InvocationID; empty if the unit was neither active nor activating.
+     * systemd before 232 has no such ID, so the unit is always restarted.
+     */
     private static String invocationId(UnitState before) {
         String id = before.get("InvocationID");
         boolean ran = before.active() || before.get("ActiveState").equals("activating");

@@ -4,7 +4,12 @@ package dev.rappel.modules.systemd;
 final class UnitScripts {
     private UnitScripts() {}
 
-    /** Writes a drop-in. $1 unit, $2 name, $3 content; for rollback, $4 is the content that the change wrote, and a file modified since then is left alone. An existing file keeps its owner and mode, because it may contain a password. Nothing is written if the content already matches, so rollback succeeds when the change failed on a full disk. */
+    /**
+     * Writes a drop-in. $1 unit, $2 name, $3 content; for rollback, $4 is the content that the
+     * change wrote, and a file modified since then is left alone. An existing file keeps its owner
+     * and mode, because it may contain a password. Nothing is written if the content already
+     * matches, so rollback succeeds when the change failed on a full disk.
+     */
     static final String DROP_IN =
             """
             d=/etc/systemd/system/$1.d
@@ -26,7 +31,10 @@ final class UnitScripts {
             write "$3" && mv -f -- "$new" "$old" || { rm -f -- "$new"; exit 1; }
             """;
 
-    /** Removes a drop-in unless it was modified. $1 unit, $2 name, $3 the content it was created with. */
+    /**
+     * Removes a drop-in unless it was modified. $1 unit, $2 name, $3 the content it was created
+     * with.
+     */
     static final String NO_DROP_IN =
             """
             d=/etc/systemd/system/$1.d
@@ -37,7 +45,9 @@ final class UnitScripts {
 
     static final String RELOAD = "systemctl daemon-reload\n";
 
-    /** Records the running dependents that stop with a unit, so that rollback can start them again. */
+    /**
+     * Records the running dependents that stop with a unit, so that rollback can start them again.
+     */
     private static final String DEPENDENTS =
             DependentUnits.SCRIPT
                     + """
@@ -49,7 +59,10 @@ final class UnitScripts {
                     }
                     """;
 
-    /** Records the dependents that had already failed, to distinguish failures caused by this start. A repeated failure has a new timestamp. */
+    /**
+     * Records the dependents that had already failed, to distinguish failures caused by this start.
+     * A repeated failure has a new timestamp.
+     */
     private static final String NOTE_FAILED =
             """
             failed=/run/rappel/failed/$u
@@ -81,7 +94,11 @@ final class UnitScripts {
                     fi
                     """;
 
-    /** Polls a unit for up to a second. $1 unit, $2 active or inactive. An active unit is checked again after 250 ms to confirm that it is still the same process and invocation; in the meantime its files are recorded. */
+    /**
+     * Polls a unit for up to a second. $1 unit, $2 active or inactive. An active unit is checked
+     * again after 250 ms to confirm that it is still the same process and invocation; in the
+     * meantime its files are recorded.
+     */
     static final String WATCH =
             "# Whether a unit is up and stays up, or down\n"
                     + UnitQuery.COMMON
@@ -138,7 +155,12 @@ final class UnitScripts {
                     printf '%s\\n' "$said"
                     """;
 
-    /** Prints why systemd did not start a unit: the unmet condition, {@code requires} and the units that did not start, or nothing. $1 unit, $2 seconds to look back. systemd unloads an unreferenced unit immediately, leaving only the journal, which before systemd 250 omits the condition's name. */
+    /**
+     * Prints why systemd did not start a unit: the unmet condition, {@code requires} and the units
+     * that did not start, or nothing. $1 unit, $2 seconds to look back. systemd unloads an
+     * unreferenced unit immediately, leaving only the journal, which before systemd 250 omits the
+     * condition's name.
+     */
     // The journal messages come from job_finish_and_invalidate() in systemd's job.c.
     static final String NOT_STARTED =
             """
@@ -161,7 +183,11 @@ final class UnitScripts {
             printf '%s\n' "$said" | tail -n 1
             """;
 
-    /** Prints a unit's recent journal, possibly from several invocations. $1 unit, $2 seconds to look back. Avoids {@code -u}, which misses exec errors because the process exits before journald can attribute it to the unit. */
+    /**
+     * Prints a unit's recent journal, possibly from several invocations. $1 unit, $2 seconds to
+     * look back. Avoids {@code -u}, which misses exec errors because the process exits before
+     * journald can attribute it to the unit.
+     */
     static final String JOURNAL =
             """
             timeout 10 journalctl --sync 2>/dev/null
@@ -173,7 +199,12 @@ final class UnitScripts {
             journalctl -q --no-pager -o cat -n 20 --since "-$2s" _SYSTEMD_UNIT="$1" + UNIT="$1"
             """;
 
-    /** Restores a unit's run state. $1 unit, $2 the previous InvocationID (empty if it was not running), $3 whether the process matched the files on disk, $4 the previous ActiveState. A unit that this run installed has already been removed, so it can be stopped only while it is running. */
+    /**
+     * Restores a unit's run state. $1 unit, $2 the previous InvocationID (empty if it was not
+     * running), $3 whether the process matched the files on disk, $4 the previous ActiveState. A
+     * unit that this run installed has already been removed, so it can be stopped only while it is
+     * running.
+     */
     static final String AS_BEFORE =
             "# Brings a unit back to how it ran\n"
                     + UnitQuery.COMMON

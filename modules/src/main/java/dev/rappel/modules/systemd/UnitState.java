@@ -6,19 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The state of a unit on a host.
+/**
+ * The state of a unit on a host.
  *
  * @param properties the systemd properties by name
- *
  * @param differs whether the running process is outdated relative to the files on disk
- *
  * @param hidden whether the task's user may not inspect the process
- *
  * @param files the files that the process is started from
- *
  * @param dropIns the contents of those requested drop-ins that exist
- *
- * @param restarted whether this task restarted it */
+ * @param restarted whether this task restarted it
+ */
 public record UnitState(
         String unit,
         Map<String, String> properties,
@@ -27,7 +24,10 @@ public record UnitState(
         List<String> files,
         Map<String, String> dropIns,
         boolean restarted) {
-    /** The prefix of properties that map a resolved path to the name under which the unit uses the file. */
+    /**
+     * The prefix of properties that map a resolved path to the name under which the unit uses the
+     * file.
+     */
     static final String WAY = "way:";
 
     /** The prefix of properties that map a dependent unit to the directive that binds it. */
@@ -48,12 +48,18 @@ public record UnitState(
         return get("Id").isEmpty() ? unit : get("Id");
     }
 
-    /** Returns the name under which the unit uses the act's file, resolving links; the act's subject if the unit does not use it. */
+    /**
+     * Returns the name under which the unit uses the act's file, resolving links; the act's subject
+     * if the unit does not use it.
+     */
     String named(Act act) {
         return properties.getOrDefault(WAY + act.place(), act.subject());
     }
 
-    /** The units that are stopped or restarted with this one, in the format of {@link DependentUnits}. */
+    /**
+     * The units that are stopped or restarted with this one, in the format of {@link
+     * DependentUnits}.
+     */
     List<String> dependents() {
         return properties.entrySet().stream()
                 .filter(p -> p.getKey().startsWith(WITH))
@@ -69,7 +75,10 @@ public record UnitState(
         return new UnitState(unit, left, differs, hidden, files, dropIns, restarted);
     }
 
-    /** The restart count of a unit in a crash loop (several automatic restarts, the last one recent); empty for a stable unit. */
+    /**
+     * The restart count of a unit in a crash loop (several automatic restarts, the last one
+     * recent); empty for a stable unit.
+     */
     Optional<String> loops() {
         return Optional.ofNullable(properties.get("loops"));
     }
@@ -78,14 +87,19 @@ public record UnitState(
         return List.of("active", "reloading", "refreshing").contains(get("ActiveState"));
     }
 
-    /** Whether the process is starting. It has already read its files, so {@code systemctl start} would only wait for it. */
+    /**
+     * Whether the process is starting. It has already read its files, so {@code systemctl start}
+     * would only wait for it.
+     */
     boolean starting() {
         return get("ActiveState").equals("activating")
                 && !get("SubState").startsWith("auto-restart")
                 && !working();
     }
 
-    /** Whether it is a running oneshot, such as a backup, which must not be interrupted or repeated. */
+    /**
+     * Whether it is a running oneshot, such as a backup, which must not be interrupted or repeated.
+     */
     boolean working() {
         return get("ActiveState").equals("activating") && get("Type").equals("oneshot");
     }

@@ -28,7 +28,9 @@ final class UnitStateReader {
             throws Failure {
         Map<String, String> output = NameValueParser.pairs(reply);
         if (!reply.ok() || !output.containsKey("LoadState")) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot read the state of " + unit + " from systemd")
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "cannot read the state of " + unit + " from systemd")
                     .why("the script exited with status " + reply.status())
                     .evidence(reply.lastLines());
         }
@@ -79,10 +81,14 @@ final class UnitStateReader {
                 restarted);
     }
 
-    /** Whether systemd's state refers to an old unit file. After a failed service's file is removed, systemd sees a new one only after a daemon-reload. */
+    /**
+     * Whether systemd's state refers to an old unit file. After a failed service's file is removed,
+     * systemd sees a new one only after a daemon-reload.
+     */
     private static boolean isStale(Map<String, String> output) {
         return "error".equals(output.get("LoadState"))
-                && !output.getOrDefault("file:" + output.get("FragmentPath"), "none").equals("none");
+                && !output.getOrDefault("file:" + output.get("FragmentPath"), "none")
+                        .equals("none");
     }
 
     /** The start time of the unit's process, or of the unit if it has none. */

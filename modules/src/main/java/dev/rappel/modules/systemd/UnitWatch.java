@@ -26,9 +26,12 @@ final class UnitWatch {
 
     private UnitWatch() {}
 
-    /** Waits until the unit has the given ActiveState.
- *
- * @param time started before the job was enqueued; journal entries since then belong to this job */
+    /**
+     * Waits until the unit has the given ActiveState.
+     *
+     * @param time started before the job was enqueued; journal entries since then belong to this
+     *     job
+     */
     static void until(HostAccess host, SystemdArguments args, String wanted, Countdown time)
             throws Failure, InterruptedException {
         String unit = UnitChangePlanner.unit(args);
@@ -60,7 +63,11 @@ final class UnitWatch {
             }
             host.reportProgress(
                     "%s is %s (%s/%ss)"
-                            .formatted(unit, describeState(properties), elapsed.toSeconds(), deadline.toSeconds()));
+                            .formatted(
+                                    unit,
+                                    describeState(properties),
+                                    elapsed.toSeconds(),
+                                    deadline.toSeconds()));
         }
     }
 
@@ -73,8 +80,13 @@ final class UnitWatch {
                 : state + ", queued behind the jobs for " + busy.replace(" ", ", ");
     }
 
-    /** Returns the task's deadline, or else the unit's timeouts. A unit that systemd lets run past those has either extended its timeout, as databases do during log replay, or is waiting for another unit. */
-    static Duration deadline(SystemdArguments args, Map<String, String> properties, Duration elapsed) {
+    /**
+     * Returns the task's deadline, or else the unit's timeouts. A unit that systemd lets run past
+     * those has either extended its timeout, as databases do during log replay, or is waiting for
+     * another unit.
+     */
+    static Duration deadline(
+            SystemdArguments args, Map<String, String> properties, Duration elapsed) {
         Duration own = UnitTimeouts.of(properties);
         boolean goesOn = elapsed.compareTo(own) > 0 && UnitState.underWay(properties);
         return args.deadline().orElse(goesOn ? UnitTimeouts.LONG : own);
@@ -82,7 +94,11 @@ final class UnitWatch {
 
     /** Whether the unit has reached the desired state. Fails if it never will. */
     private static boolean hasReached(
-            HostAccess host, String unit, String wanted, Map<String, String> properties, Duration elapsed)
+            HostAccess host,
+            String unit,
+            String wanted,
+            Map<String, String> properties,
+            Duration elapsed)
             throws Failure, InterruptedException {
         String state = properties.getOrDefault("ActiveState", "unknown");
         String end = properties.getOrDefault("end", "");
@@ -108,10 +124,13 @@ final class UnitWatch {
         return false;
     }
 
-    /** Fails if dependents that were started with this unit have failed.
- *
- * @param failed their space-separated names */
-    private static void checkDependents(HostAccess host, String unit, String failed, Duration elapsed)
+    /**
+     * Fails if dependents that were started with this unit have failed.
+     *
+     * @param failed their space-separated names
+     */
+    private static void checkDependents(
+            HostAccess host, String unit, String failed, Duration elapsed)
             throws Failure, InterruptedException {
         if (!failed.isBlank()) {
             String first = failed.split(" ", 2)[0];
@@ -129,7 +148,12 @@ final class UnitWatch {
             throws Failure, InterruptedException {
         Value since = new Value.Whole(elapsed.toSeconds() + 2);
         String reason =
-                host.run(Script.of(UnitScripts.NOT_STARTED, POLL_TIMEOUT, new Value.Text(unit), since))
+                host.run(
+                                Script.of(
+                                        UnitScripts.NOT_STARTED,
+                                        POLL_TIMEOUT,
+                                        new Value.Text(unit),
+                                        since))
                         .out()
                         .strip();
         if (reason.isEmpty()) {
@@ -142,8 +166,7 @@ final class UnitWatch {
                     .help("systemctl status " + units);
         }
         throw failure.why(reason + " in the unit is not met")
-                .help(
-                        "satisfy the condition in an earlier task, or remove it from the unit");
+                .help("satisfy the condition in an earlier task, or remove it from the unit");
     }
 
     private static Failure failed(

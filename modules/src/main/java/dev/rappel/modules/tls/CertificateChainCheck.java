@@ -21,9 +21,11 @@ public final class CertificateChainCheck {
 
     private CertificateChainCheck() {}
 
-    /** Whether any currently valid path leads from the certificate to a trusted CA.
- *
- * @param chain the certificate, followed by possible intermediates */
+    /**
+     * Whether any currently valid path leads from the certificate to a trusted CA.
+     *
+     * @param chain the certificate, followed by possible intermediates
+     */
     public static boolean of(List<X509Certificate> chain, Collection<X509Certificate> trusted) {
         if (trusted.contains(chain.getFirst())) {
             return true;
@@ -36,8 +38,9 @@ public final class CertificateChainCheck {
         try {
             X509CertSelector wanted = new X509CertSelector();
             wanted.setCertificate(chain.getFirst());
-            // Anchor by name and key only, as Go does. With a full certificate, Java requires an X.509 v1 CA to
-// outlive what it signed, and a renewed CA to keep its serial number.
+            // Anchor by name and key only, as Go does. With a full certificate, Java requires an
+            // X.509 v1 CA to
+            // outlive what it signed, and a renewed CA to keep its serial number.
             PKIXBuilderParameters parameters =
                     new PKIXBuilderParameters(
                             authorities.stream()
@@ -58,7 +61,10 @@ public final class CertificateChainCheck {
         }
     }
 
-    /** Like {@link #of(List, Collection)}, but every certificate in the path must permit the extended key usage, as Go requires. */
+    /**
+     * Like {@link #of(List, Collection)}, but every certificate in the path must permit the
+     * extended key usage, as Go requires.
+     */
     public static boolean of(
             List<X509Certificate> chain, Collection<X509Certificate> trusted, String usage) {
         return permits(chain.getFirst(), usage)
@@ -77,7 +83,10 @@ public final class CertificateChainCheck {
         }
     }
 
-    /** Go checks the validity period and constraints of a root, whereas Java accepts any trust anchor. */
+    /**
+     * Go checks the validity period and constraints of a root, whereas Java accepts any trust
+     * anchor.
+     */
     private static boolean canSign(X509Certificate ca) {
         Instant now = Instant.now();
         boolean[] keyUsage = ca.getKeyUsage();

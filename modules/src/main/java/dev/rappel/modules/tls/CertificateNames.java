@@ -39,7 +39,10 @@ public record CertificateNames(List<String> names) {
         return names.stream().anyMatch(name -> covers(name, wanted));
     }
 
-    /** Returns the given name if the certificate covers it, or else another of its names. Skips names with an underscore, which Java cannot verify (javax.net.ssl.SNIHostName). */
+    /**
+     * Returns the given name if the certificate covers it, or else another of its names. Skips
+     * names with an underscore, which Java cannot verify (javax.net.ssl.SNIHostName).
+     */
     public String nearest(String wanted) {
         return has(wanted) && !wanted.contains("_")
                 ? wanted

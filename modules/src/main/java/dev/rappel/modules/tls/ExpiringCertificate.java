@@ -8,17 +8,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A certificate that has expired or is about to.
+/**
+ * A certificate that has expired or is about to.
  *
  * @param file its file, for messages
- *
  * @param subject its subject name
- *
  * @param end its expiry time
- *
- * @param hasEnded whether it has expired */
+ * @param hasEnded whether it has expired
+ */
 public record ExpiringCertificate(String file, String subject, Instant end, boolean hasEnded) {
-    /** Returns the certificate in the file that expires first, if it does so within the given period. Ignores one that is superseded by a later certificate with the same subject, as in a CA bundle. */
+    /**
+     * Returns the certificate in the file that expires first, if it does so within the given
+     * period. Ignores one that is superseded by a later certificate with the same subject, as in a
+     * CA bundle.
+     */
     public static Optional<ExpiringCertificate> of(PemReader file, Instant now, Duration within)
             throws Failure {
         List<X509Certificate> all = file.certificates();

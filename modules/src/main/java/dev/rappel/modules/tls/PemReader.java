@@ -19,11 +19,13 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 
-/** Parses PEM certificates and private keys, in the formats that servers accept: PKCS#8, PKCS#1 and SEC1.
+/**
+ * Parses PEM certificates and private keys, in the formats that servers accept: PKCS#8, PKCS#1 and
+ * SEC1.
  *
  * @param name the source, for messages
- *
- * @param text the file's content; never shown */
+ * @param text the file's content; never shown
+ */
 public record PemReader(String name, String text) {
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?ms)^-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----");
@@ -60,7 +62,9 @@ public record PemReader(String name, String text) {
         }
     }
 
-    /** Returns only the certificate blocks. Go skips other blocks, such as a key, but Java does not. */
+    /**
+     * Returns only the certificate blocks. Go skips other blocks, such as a key, but Java does not.
+     */
     private String certificateBlocks() {
         String blocks =
                 CERTIFICATE
@@ -86,7 +90,8 @@ public record PemReader(String name, String text) {
                     case PEMKeyPair pair -> {
                         return decode(pair.getPrivateKeyInfo());
                     }
-                    default -> {} // old openssl versions write an EC PARAMETERS block before the key
+                    default -> {} // old openssl versions write an EC PARAMETERS block before the
+                                  // key
                 }
             }
         } catch (IOException | RuntimeException e) {

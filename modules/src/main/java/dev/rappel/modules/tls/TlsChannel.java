@@ -8,8 +8,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-/** Blocking TLS over a channel, for use by one thread at a time.
- * <p>EOF without a close_notify alert is an error, because the data may be truncated. */
+/**
+ * Blocking TLS over a channel, for use by one thread at a time.
+ *
+ * <p>EOF without a close_notify alert is an error, because the data may be truncated.
+ */
 public final class TlsChannel implements ByteChannel {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
@@ -80,12 +83,15 @@ public final class TlsChannel implements ByteChannel {
                     return;
                 }
                 case BUFFER_UNDERFLOW ->
-                        throw new IllegalStateException("unexpected buffer underflow while sending");
+                        throw new IllegalStateException(
+                                "unexpected buffer underflow while sending");
             }
         }
     }
 
-    /** Decrypts one record, which may carry no application data. Returns false once TLS is closed. */
+    /**
+     * Decrypts one record, which may carry no application data. Returns false once TLS is closed.
+     */
     private boolean unwrap() throws IOException {
         while (true) {
             in.flip();

@@ -32,17 +32,15 @@ public final class TlsSettings {
         this.verifiesServer = verifiesServer;
     }
 
-    /** Creates the settings.
- *
- * @param trusted the certificates to trust; empty for Java's default trust store
- *
- * @param clientChain the client certificate followed by its intermediates; empty for none
- *
- * @param key the client's private key
- *
- * @param verifiesServer whether to verify the server's certificate and name
- *
- * @throws Failure of kind INVALID if these are inconsistent */
+    /**
+     * Creates the settings.
+     *
+     * @param trusted the certificates to trust; empty for Java's default trust store
+     * @param clientChain the client certificate followed by its intermediates; empty for none
+     * @param key the client's private key
+     * @param verifiesServer whether to verify the server's certificate and name
+     * @throws Failure of kind INVALID if these are inconsistent
+     */
     public static TlsSettings of(
             List<X509Certificate> trusted,
             List<X509Certificate> clientChain,
@@ -61,7 +59,9 @@ public final class TlsSettings {
         }
     }
 
-    /** Uses JKS for the in-memory store: PKCS#12 would spend 10,000 iterations encrypting each key. */
+    /**
+     * Uses JKS for the in-memory store: PKCS#12 would spend 10,000 iterations encrypting each key.
+     */
     private static KeyStore empty() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, NO_PASSWORD);
@@ -99,9 +99,11 @@ public final class TlsSettings {
         return factory.getTrustManagers();
     }
 
-    /** Starts TLS over a connection.
- *
- * @param name the server's name or address, which its certificate must match */
+    /**
+     * Starts TLS over a connection.
+     *
+     * @param name the server's name or address, which its certificate must match
+     */
     public TlsChannel over(ByteChannel raw, String name, int port) throws IOException {
         SSLEngine engine = context.createSSLEngine(name, port);
         engine.setUseClientMode(true);

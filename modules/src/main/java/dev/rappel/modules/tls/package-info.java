@@ -1,5 +1,8 @@
-/** Certificates, keys, and TLS over an existing connection.
- * <p>Must not depend on any application protocol or service. */
+/**
+ * Certificates, keys, and TLS over an existing connection.
+ *
+ * <p>Must not depend on any application protocol or service.
+ */
 @NullMarked
 package dev.rappel.modules.tls;
 

@@ -652,10 +652,7 @@ class FilesHereTest {
         assertThat(copy.diff(seen(call, full, Map.of()), call))
                 .isEqualTo(
                         new Change.Blocked<>(
-                                folder
-                                        + " has 409.6 kB free, but "
-                                        + folder
-                                        + "/large needs 1 MB",
+                                folder + " has 409.6 kB free, but " + folder + "/large needs 1 MB",
                                 "free up disk space and try again",
                                 Change.Lifted.BY_PROGRAMS));
         assertThat(Rounds.diff(host, copy, call)).isInstanceOf(Change.Some.class);

@@ -252,7 +252,8 @@ class UnarchiveHereTest {
         Files.writeString(dest.resolve("bin"), "");
         assertThat(Rounds.diff(host, module, sent(archive, "")))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class, b -> assertThat(b.why()).contains("is not a directory"));
+                        Change.Blocked.class,
+                        b -> assertThat(b.why()).contains("is not a directory"));
         assertThat(Rounds.diff(host, module, sent(archive, ", creates: " + dest + "/bin")))
                 .isInstanceOf(Change.None.class);
     }

@@ -24,7 +24,6 @@ class RequestTargetTest {
         assertThat(target.authority()).isEqualTo("[fd00::1]");
         assertThat(target.port()).isEqualTo(443);
         assertThat(RequestTarget.of("http://[fd00::1]:81/").port()).isEqualTo(81);
-        assertThatThrownBy(() -> RequestTarget.of("http:///x"))
-                .hasMessageContaining("has no host");
+        assertThatThrownBy(() -> RequestTarget.of("http:///x")).hasMessageContaining("has no host");
     }
 }

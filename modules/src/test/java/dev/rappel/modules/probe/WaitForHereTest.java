@@ -179,7 +179,8 @@ class WaitForHereTest {
         Path never = here.resolve("never");
         Failure failure = fails(file(never, WaitForArguments.State.STARTED, "", 1));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
-        assertThat(failure.what()).isEqualTo("timed out after 1s waiting until " + never + " exists");
+        assertThat(failure.what())
+                .isEqualTo("timed out after 1s waiting until " + never + " exists");
         assertThat(failure.why()).isEqualTo("it does not exist");
         assertThat(failure.help()).contains("raise `timeout`");
     }

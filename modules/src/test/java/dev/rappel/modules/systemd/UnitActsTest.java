@@ -197,8 +197,8 @@ final class UnitActsTest {
                         blocked ->
                                 assertThat(blocked.why())
                                         .isEqualTo(
-                                                "app.service has ended since it was started: signal 9"
-                                                        + " ended its main process"));
+                                                "app.service has exited since it was started: signal 9"
+                                                        + " killed its main process"));
     }
 
     private static ModuleCall<SystemdArguments> call(String yaml) {
