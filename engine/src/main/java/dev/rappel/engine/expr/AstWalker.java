@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Going through CEL's syntax trees. */
+/** Traverses CEL syntax trees. */
 final class AstWalker {
     private AstWalker() {}
 
-    /** Each node once, outer before inner. */
+    /** Visits every node in pre-order. */
     static void each(CelExpr node, Consumer<CelExpr> action) {
         action.accept(node);
         children(node).forEach(child -> each(child, action));
@@ -55,7 +55,10 @@ final class AstWalker {
                 : Optional.empty();
     }
 
-    /** {@code a.b.c} for a name with fields; empty for anything else. */
+    /**
+     * Returns the dotted path of an identifier or field selection, such as {@code a.b.c}; otherwise
+     * empty.
+     */
     static Optional<String> path(CelExpr node) {
         return switch (node.exprKind().getKind()) {
             case IDENT -> Optional.of(node.ident().name());

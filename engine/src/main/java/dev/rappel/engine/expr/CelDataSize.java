@@ -7,13 +7,13 @@ import dev.cel.common.values.StructValue;
 import dev.rappel.engine.value.DataSize;
 import java.util.Optional;
 
-/** An amount of data inside CEL: compared by its bytes, which the field {@code bytes} gives. */
+/** A data size in CEL, compared by its {@code bytes} field. */
 @Immutable
 final class CelDataSize extends StructValue<String, CelDataSize>
         implements Comparable<CelDataSize> {
     static final StructTypeReference TYPE = StructTypeReference.create("@size");
 
-    @SuppressWarnings("Immutable") // a record of a number and a text
+    @SuppressWarnings("Immutable") // a record of a number and a string
     private final DataSize size;
 
     CelDataSize(DataSize size) {
@@ -45,8 +45,8 @@ final class CelDataSize extends StructValue<String, CelDataSize>
                 .orElseThrow(() ->
                         new EvaluationError(
                                 ExpressionErrorCode.NOT_THERE,
-                                "a size has no part `" + field + "`",
-                                "its one part is `bytes`"));
+                                "a size has no field `" + field + "`",
+                                "its only field is `bytes`"));
     }
 
     @Override

@@ -25,17 +25,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * CEL as we speak it: the standard language with its macros, versions and sizes as types of their
- * own, an equality that refuses to compare different kinds, and limits on length and steps.
+ * Rappel's CEL environment: the standard language and macros, version and size types, equality that
+ * rejects mixed types, and limits on length and iterations.
  *
- * <p>The parser, the checker's ground and the runtime are made once, at the first expression, which
- * costs about 0.4 s; after that an expression costs well under a millisecond.
+ * <p>The compiler and runtime are built on first use, which takes about 0.4 s. After that an
+ * expression takes well under a millisecond.
  */
 final class CelDialect {
-    /** Longer expressions are refused; nobody could read them. */
+    /** The maximum length of an expression, in code points. */
     static final int MAX_LENGTH = 4000;
 
-    /** Steps of comprehensions in one evaluation, all nested ones counted together. */
+    /** The maximum number of comprehension iterations per evaluation, including nested ones. */
     static final int MAX_STEPS = 100_000;
 
     private static final ImmutableMap<String, CelType> OWN_TYPES =
@@ -60,11 +60,11 @@ final class CelDialect {
                     .maxRegexProgramSize(10_000)
                     .build();
 
-    private final CelCompiler ground;
+    private final CelCompiler baseCompiler;
     private final CelRuntime runtime;
 
     private CelDialect() {
-        ground = ground();
+        baseCompiler = baseCompiler();
         runtime = runtime();
     }
 
@@ -72,26 +72,26 @@ final class CelDialect {
         static final CelDialect DIALECT = new CelDialect();
     }
 
-    /** The one dialect; it has no state, and is made when first asked for. */
+    /** Returns the stateless, lazily created singleton. */
     static CelDialect get() {
         return Only.DIALECT;
     }
 
     CelValidationResult parse(String text) {
-        return ground.parse(text);
+        return baseCompiler.parse(text);
     }
 
     /**
-     * Checks a parsed expression.
+     * Type-checks a parsed expression.
      *
-     * @param names the type of each name that it uses
-     * @param structs the structures which those types refer to, by name
+     * @param names the type of each referenced variable
+     * @param structs the struct types that those types refer to, by name
      */
     CelValidationResult check(
             CelAbstractSyntaxTree parsed,
             Map<String, CelType> names,
             Map<String, CelType> structs) {
-        var builder = ground.toCompilerBuilder();
+        var builder = baseCompiler.toCompilerBuilder();
         if (!structs.isEmpty()) {
             builder.setTypeProvider(
                     new Types(
@@ -108,7 +108,7 @@ final class CelDialect {
         return runtime.createProgram(checked);
     }
 
-    private static CelCompiler ground() {
+    private static CelCompiler baseCompiler() {
         return CelCompilerFactory.standardCelCompilerBuilder()
                 .setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
@@ -156,7 +156,10 @@ final class CelDialect {
                 .build();
     }
 
-    /** Types by name; ours begin with {@code @}, which no expression can spell. */
+    /**
+     * Looks up types by name. Rappel's type names begin with {@code @}, so expressions cannot refer
+     * to them.
+     */
     private static final class Types implements CelTypeProvider {
         private final ImmutableMap<String, CelType> byName;
 

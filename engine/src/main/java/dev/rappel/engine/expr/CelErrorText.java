@@ -18,8 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Explains what CEL's type check found, in our words and with the whole expression that it is
- * about.
+ * Converts CEL type-check issues to diagnostics that point at the whole offending subexpression.
  */
 final class CelErrorText {
     private static final Set<String> ORDERINGS = Set.of("_<_", "_<=_", "_>_", "_>=_");
@@ -53,9 +52,10 @@ final class CelErrorText {
     }
 
     /**
-     * Empty where {@link NameCheck} has said it already.
+     * Returns the diagnostic, or empty if {@link NameCheck} has already reported the issue.
      *
-     * @param known whether something is known to be wrong, so that a vague word adds nothing
+     * @param known whether another error was reported, in which case the generic fallback is
+     *     omitted
      */
     Optional<Diagnostic> of(CelIssue issue, boolean known) {
         String message = issue.getMessage();
@@ -88,9 +88,9 @@ final class CelErrorText {
                     Diagnostic.error(
                             ExpressionErrorCode.WRONG_TYPES,
                             CelTypeConverter.words(expected.group(2))
-                                    + " stands where "
+                                    + " is used where "
                                     + CelTypeConverter.words(expected.group(1))
-                                    + " is needed",
+                                    + " is expected",
                             span));
         }
         Matcher range = RANGE.matcher(message);
@@ -98,7 +98,7 @@ final class CelErrorText {
             return Optional.of(
                     Diagnostic.error(
                                     ExpressionErrorCode.WRONG_TYPES,
-                                    "only a list or a mapping can be gone through",
+                                    "only a list or a mapping can be iterated over",
                                     span)
                             .label("this is " + CelTypeConverter.words(range.group(1))));
         }
@@ -109,15 +109,13 @@ final class CelErrorText {
                                     "`has` takes a field, such as `thing.field`; a"
                                             + " declared name always exists",
                                     span)
-                            .help("leave `has(…)` out"));
+                            .help("remove `has(…)`"));
         }
         return known
                 ? Optional.empty()
                 : Optional.of(
                         Diagnostic.error(
-                                ExpressionErrorCode.WRONG_TYPES,
-                                "the types here do not fit",
-                                span));
+                                ExpressionErrorCode.WRONG_TYPES, "incompatible types", span));
     }
 
     private Diagnostic overload(
@@ -131,23 +129,24 @@ final class CelErrorText {
                             comparison(operator, types);
                     case "_&&_", "_||_" ->
                             error("`" + operator + "` needs a boolean on both sides");
-                    case "!_" -> error("`!` needs a boolean, and this is " + word(types, 0));
+                    case "!_" -> error("`!` needs a boolean, but this is " + word(types, 0));
                     case "_?_:_" ->
                             types.isEmpty() || types.getFirst().equals("bool")
-                                    ? error("both answers of `? :` must be of one type")
-                                    : error("what stands before `?` must be a boolean");
+                                    ? error("both branches of `? :` must have the same type")
+                                    : error("the condition before `?` must be a boolean");
                     case "@in", "in" -> membership(types);
-                    case "_[_]" -> error(word(types, 0) + " has no items by " + words(types, 1));
+                    case "_[_]" ->
+                            error(word(types, 0) + " cannot be indexed by " + words(types, 1));
                     case "_+_", "_-_", "_*_", "_/_", "_%_" ->
                             error(
                                     "`"
                                             + operator
-                                            + "` does not work on "
+                                            + "` cannot be applied to "
                                             + word(types, 0)
                                             + " and "
                                             + word(types, 1));
-                    case "-_" -> error("`-` does not work on " + word(types, 0));
-                    default -> error("`" + function + "` cannot be used on " + all(types));
+                    case "-_" -> error("`-` cannot be applied to " + word(types, 0));
+                    default -> error("`" + function + "` cannot be applied to " + all(types));
                 };
         Diagnostic placed = error.at(span);
         return help(function, types, operands).map(placed::help).orElse(placed);
@@ -156,22 +155,24 @@ final class CelErrorText {
     private static Diagnostic membership(List<String> types) {
         String where = types.size() == 2 ? types.get(1) : "";
         if (where.startsWith("list(") || where.startsWith("map(")) {
-            return error("`in` looks for " + word(types, 0) + " in " + word(types, 1));
+            return error("`in` cannot search for " + word(types, 0) + " in " + word(types, 1));
         }
-        // Only mappings with any keys are a type of their own; others have a name.
+        // Only mappings with arbitrary keys are CEL maps; those with fixed fields are structs.
         return word(types, 1).equals("a mapping")
-                ? error("`in` looks through lists, and this mapping has fields of its own")
-                : error("`in` needs a list or a mapping after it, and this is " + word(types, 1));
+                ? error("`in` cannot be used on a mapping with fixed fields")
+                : error(
+                        "`in` must be followed by a list or a mapping, but this is "
+                                + word(types, 1));
     }
 
     private static Diagnostic comparison(String operator, List<String> types) {
         boolean same = types.size() == 2 && types.get(0).equals(types.get(1));
         return error(
                 same
-                        ? "`" + operator + "` does not work on " + word(types, 0)
+                        ? "`" + operator + "` cannot be applied to " + word(types, 0)
                         : "`"
                                 + operator
-                                + "` compares "
+                                + "` cannot compare "
                                 + word(types, 0)
                                 + " with "
                                 + word(types, 1));
@@ -192,7 +193,7 @@ final class CelErrorText {
             help = conversion(types.get(1), types.get(0), operands.get(0));
         }
         if (function.equals("@in") && types.get(1).equals("string")) {
-            return Optional.of("to look into a text, write `text.contains('…')`");
+            return Optional.of("to search a string, write `text.contains('…')`");
         }
         Optional<String> field = literal(operands.get(0));
         if (function.equals("@in") && field.isPresent() && word(types, 1).equals("a mapping")) {
@@ -203,15 +204,15 @@ final class CelErrorText {
                                     field.get()));
         }
         if (types.contains("null_type") || types.contains("null")) {
-            return Optional.of("it always has a value: remove this comparison");
+            return Optional.of("the value is never null: remove this comparison");
         }
         if (help.isEmpty() && function.equals("_+_") && types.contains("string")) {
-            help = Optional.of("make text of both: `string(…)`");
+            help = Optional.of("convert both operands with `string(…)`");
         }
         return help;
     }
 
-    /** Making texts of both would compile and compare letter by letter: never what was meant. */
+    /** Avoids suggesting {@code string(…)}, which would compile but compare lexicographically. */
     private Optional<String> ordering(List<String> types, List<CelExpr> operands) {
         int text = types.indexOf("string");
         if (text < 0) {
@@ -222,15 +223,14 @@ final class CelErrorText {
         boolean fixed = AstWalker.constant(operands.get(text)).isPresent();
         if (fixed && other.equals("double") && AstWalker.constant(number).isEmpty()) {
             return Optional.of(
-                    "a version is written in quotes where it is defined; then compare `version("
+                    "quote the version where it is defined, then compare `version("
                             + layout.textOf(layout.range(number, positions))
                             + ")`");
         }
         return fixed || !(other.equals("int") || other.equals("double"))
                 ? Optional.empty()
                 : Optional.of(
-                        "compare versions, `version(…)` on both sides, or numbers, `int(…)` of the"
-                                + " text");
+                        "use `version(…)` on both sides to compare versions, or `int(…)` on the string to compare numbers");
     }
 
     private static Optional<String> literal(CelExpr node) {
@@ -239,7 +239,7 @@ final class CelErrorText {
                 .map(CelConstant::stringValue);
     }
 
-    /** The way to write {@code other} so that it fits {@code type}. */
+    /** Suggests how to convert {@code other} to {@code type}. */
     private Optional<String> conversion(String type, String otherType, CelExpr other) {
         String written = layout.textOf(layout.range(other, positions));
         Optional<String> literal = literal(other);
@@ -264,7 +264,7 @@ final class CelErrorText {
         if (type.equals("bool") && literal.isPresent()) {
             return Optional.of(
                     Set.of("no", "false", "off", "False", "No").contains(literal.get())
-                            ? "write `!` and the name, and no comparison"
+                            ? "write `!` before the name, without a comparison"
                             : "write the name alone, without a comparison");
         }
         if (type.equals("string") && number) {
@@ -299,10 +299,10 @@ final class CelErrorText {
         return error.help(
                 DidYouMean.closest(name, known)
                         .map(m -> "did you mean `" + m + "`?")
-                        .orElse("there is: `" + String.join("`, `", known) + "`"));
+                        .orElse("available fields: `" + String.join("`, `", known) + "`"));
     }
 
-    /** The declared type of a name with fields; empty for anything more complicated. */
+    /** Returns the declared type of a dotted path; empty for any other expression. */
     private Optional<ValueType> typeOf(CelExpr node) {
         return AstWalker.path(node)
                 .flatMap(scope::hosts)
@@ -348,7 +348,9 @@ final class CelErrorText {
         return operands;
     }
 
-    /** The argument types of {@code (a, b)} or {@code target.(a, b)}, cut at the outer commas. */
+    /**
+     * Splits {@code (a, b)} or {@code target.(a, b)} into argument types at the top-level commas.
+     */
     static List<String> types(String applied) {
         List<String> types = new ArrayList<>();
         int open = applied.indexOf(".(");
@@ -387,8 +389,8 @@ final class CelErrorText {
 
     private static String all(List<String> types) {
         return types.isEmpty()
-                ? "nothing"
-                : String.join(" with ", types.stream().map(CelTypeConverter::words).toList());
+                ? "no arguments"
+                : String.join(" and ", types.stream().map(CelTypeConverter::words).toList());
     }
 
     private static Diagnostic error(String title) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The functions that our dialect adds to CEL, and those that it does its own way. */
+/** The functions that Rappel adds to CEL or overrides. */
 final class CelFunctions {
     private CelFunctions() {}
 
@@ -35,7 +35,7 @@ final class CelFunctions {
         return all;
     }
 
-    /** Whether a comparison holds for the sign that {@code compareTo} gives. */
+    /** Tests the result of {@code compareTo}. */
     @Immutable
     private interface Order {
         boolean test(int sign);
@@ -56,9 +56,9 @@ final class CelFunctions {
     }
 
     /**
-     * CEL says that a text and a number are unequal, when it meets them only at run time. That
-     * would let {@code status.code == '200'} be false for ever; here it is an error. Only nothing
-     * may be compared with everything.
+     * Equality that rejects mixed types. Standard CEL treats a string and a number as unequal at
+     * run time, so {@code status.code == '200'} would silently always be false. Only null can be
+     * compared with any type.
      */
     static boolean same(Object a, Object b) {
         String left = kind(a);
@@ -66,12 +66,12 @@ final class CelFunctions {
         if (left.equals(right)) {
             return equal(a, b);
         }
-        if (left.equals("nothing") || right.equals("nothing")) {
+        if (left.equals("null") || right.equals("null")) {
             return false;
         }
         throw new EvaluationError(
                 ExpressionErrorCode.MIXED_KINDS,
-                left + " is compared with " + right,
+                left + " cannot be compared with " + right,
                 "convert one of them first: `string(…)`, `int(…)` or `version(…)`");
     }
 
@@ -101,9 +101,7 @@ final class CelFunctions {
         return a.equals(b);
     }
 
-    /**
-     * A list that holds other kinds too is searched; one that holds only other kinds is an error.
-     */
+    /** Skips elements of other types, but fails if no element has the type of the sought value. */
     private static boolean inList(Object sought, List<?> list) {
         boolean comparable = list.isEmpty();
         for (Object item : list) {
@@ -121,25 +119,25 @@ final class CelFunctions {
         if (!(sought instanceof String)) {
             throw new EvaluationError(
                     ExpressionErrorCode.MIXED_KINDS,
-                    kind(sought) + " is looked for among names, which are text",
+                    kind(sought) + " cannot be a mapping key: keys are strings",
                     "write `string(…) in …`");
         }
         return map.containsKey(sought);
     }
 
-    /** The words for what a value is while an expression runs. */
+    /** Describes the run-time type of a value. */
     static String kind(Object value) {
         return switch (value) {
-            case String _ -> "a text";
+            case String _ -> "a string";
             case Number _ -> "a number";
             case Boolean _ -> "a boolean";
             case CelVersion _ -> "a version";
             case CelDataSize _ -> "a size";
             case Duration _ -> "a duration";
-            case java.time.Instant _ -> "a point in time";
+            case java.time.Instant _ -> "a timestamp";
             case List<?> _ -> "a list";
             case Map<?, ?> _ -> "a mapping";
-            case dev.cel.common.values.NullValue _ -> "nothing";
+            case dev.cel.common.values.NullValue _ -> "null";
             default -> "a value";
         };
     }

@@ -15,14 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Our types as CEL's. Structures are collected by a made-up name, because CEL refers to them so.
+ * Converts Rappel types to CEL types. Structs get generated names, because CEL refers to them by
+ * name.
  */
 final class CelTypeConverter {
     private final Set<String> selected;
     private final Map<String, CelType> structs = new LinkedHashMap<>();
 
     /**
-     * @param selected all field names that the expression asks for: an open structure has them all
+     * @param selected every field name that the expression selects; open structs are assumed to
+     *     have them all
      */
     CelTypeConverter(Set<String> selected) {
         this.selected = selected;
@@ -75,7 +77,7 @@ final class CelTypeConverter {
         return StructTypeReference.create(name);
     }
 
-    /** CEL's name of a type, as it stands in the library's messages, in our words. */
+    /** Converts a type name from a CEL error message to Rappel's description of the type. */
     static String words(String cel) {
         if (cel.startsWith("list(")) {
             return TypeNames.name(new ValueType.Items(type(inner(cel))));
@@ -87,13 +89,13 @@ final class CelTypeConverter {
             return words(inner(cel));
         }
         return switch (cel) {
-            case "google.protobuf.Timestamp", "timestamp" -> "a point in time";
+            case "google.protobuf.Timestamp", "timestamp" -> "a timestamp";
             case "bytes" -> "bytes";
             default -> TypeNames.name(type(cel));
         };
     }
 
-    /** Roughly: what has no type of ours counts as any value. */
+    /** An approximation: types without a Rappel equivalent map to {@code ANY}. */
     private static ValueType type(String cel) {
         if (cel.startsWith("list(")) {
             return new ValueType.Items(type(inner(cel)));

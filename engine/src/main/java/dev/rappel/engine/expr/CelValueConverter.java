@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Our values as CEL's, by their declared type, and back. */
+/** Converts between Rappel values and CEL values, according to their declared types. */
 final class CelValueConverter {
     private CelValueConverter() {}
 
     /**
-     * @param name by which a message calls the value
-     * @throws EvaluationError when the value is not what was declared
+     * @param name the value's name in messages
+     * @throws EvaluationError if the value does not have the declared type
      */
     static Object toCel(String name, Value value, ValueType type) {
         if (value instanceof Value.Secret secret) {
@@ -37,13 +37,13 @@ final class CelValueConverter {
             case ValueType.Choice choice -> {
                 String word = text(name, value, type);
                 if (!choice.words().contains(word)) {
-                    throw notThat(name, type);
+                    throw typeMismatch(name, type);
                 }
                 yield word;
             }
             case ValueType.Items items -> {
                 if (!(value instanceof Value.Items list)) {
-                    throw notThat(name, type);
+                    throw typeMismatch(name, type);
                 }
                 List<Object> all = new ArrayList<>();
                 list.items().forEach(i -> all.add(toCel("an item of " + name, i, items.of())));
@@ -67,7 +67,7 @@ final class CelValueConverter {
             ValueType type,
             java.util.function.Function<String, ValueType> typeOf) {
         if (!(value instanceof Value.Fields fields)) {
-            throw notThat(name, type);
+            throw typeMismatch(name, type);
         }
         Map<String, Object> all = new LinkedHashMap<>();
         fields.fields()
@@ -82,26 +82,26 @@ final class CelValueConverter {
                 if (value instanceof Value.Whole whole) {
                     yield whole.number();
                 }
-                throw notThat(name, type);
+                throw typeMismatch(name, type);
             }
             case DECIMAL ->
                     switch (value) {
                         case Value.Decimal decimal -> decimal.number();
                         case Value.Whole whole -> (double) whole.number();
-                        default -> throw notThat(name, type);
+                        default -> throw typeMismatch(name, type);
                     };
             case BOOL -> {
                 if (value instanceof Value.Bool bool) {
                     yield bool.truth();
                 }
-                throw notThat(name, type);
+                throw typeMismatch(name, type);
             }
             case VERSION ->
                     value instanceof VersionNumber version
                             ? new CelVersion(version)
                             : VersionNumber.parse(text(name, value, type))
                                     .map(CelVersion::new)
-                                    .orElseThrow(() -> notThat(name, type));
+                                    .orElseThrow(() -> typeMismatch(name, type));
             case SIZE ->
                     switch (value) {
                         case DataSize size -> new CelDataSize(size);
@@ -110,15 +110,15 @@ final class CelValueConverter {
                         default ->
                                 DataSize.parse(text(name, value, type))
                                         .map(CelDataSize::new)
-                                        .orElseThrow(() -> notThat(name, type));
+                                        .orElseThrow(() -> typeMismatch(name, type));
                     };
             case DURATION ->
                     value instanceof Value.Time time
                             ? time.duration()
                             : DurationText.parse(text(name, value, type))
-                                    .orElseThrow(() -> notThat(name, type));
-            case NOTHING -> throw notThat(name, type);
-            case ANY -> asItIs(name, value);
+                                    .orElseThrow(() -> typeMismatch(name, type));
+            case NOTHING -> throw typeMismatch(name, type);
+            case ANY -> untyped(name, value);
         };
     }
 
@@ -126,10 +126,10 @@ final class CelValueConverter {
         if (value instanceof Value.Scalar scalar) {
             return scalar.written();
         }
-        throw notThat(name, type);
+        throw typeMismatch(name, type);
     }
 
-    private static Object asItIs(String name, Value value) {
+    private static Object untyped(String name, Value value) {
         return switch (value) {
             case Value.Text text -> text.text();
             case Value.Whole whole -> whole.number();
@@ -143,18 +143,18 @@ final class CelValueConverter {
             case Value.Items _ -> toCel(name, value, new ValueType.Items(ValueType.Simple.ANY));
             case Value.Fields _ -> toCel(name, value, new ValueType.Table(ValueType.Simple.ANY));
             case Value.Nothing _ -> NullValue.NULL_VALUE;
-            case Value.Secret secret -> asItIs(name, secret.reveal());
+            case Value.Secret secret -> untyped(name, secret.reveal());
         };
     }
 
-    private static EvaluationError notThat(String name, ValueType type) {
+    private static EvaluationError typeMismatch(String name, ValueType type) {
         return new EvaluationError(
                 ExpressionErrorCode.UNREADABLE_VALUE,
-                "`" + name + "` is not what it was declared as: " + TypeNames.name(type),
-                "correct the value, or the type where it is declared");
+                "`" + name + "` does not have its declared type: " + TypeNames.name(type),
+                "fix the value or its type declaration");
     }
 
-    /** Converts a result of CEL. */
+    /** Converts a CEL result to a Rappel value. */
     static Value fromCel(Object result) {
         return switch (result) {
             case Boolean truth -> new Value.Bool(truth);
@@ -179,12 +179,12 @@ final class CelValueConverter {
             default ->
                     throw new EvaluationError(
                             ExpressionErrorCode.FAILED,
-                            "the expression gives something that is not a value",
-                            "let it give text, a number, true or false, a list or a mapping");
+                            "the expression returns an unsupported type",
+                            "return a string, a number, a boolean, a list or a mapping");
         };
     }
 
-    /** Whether a secret is anywhere in a value. */
+    /** Whether a value contains a secret at any depth. */
     static boolean holdsSecret(Value value) {
         return switch (value) {
             case Value.Secret _ -> true;

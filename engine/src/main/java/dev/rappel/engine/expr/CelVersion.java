@@ -7,12 +7,12 @@ import dev.cel.common.values.StructValue;
 import dev.rappel.engine.value.VersionNumber;
 import java.util.Optional;
 
-/** A version inside CEL: compared part by part, with the fields major, minor and patch. */
+/** A version in CEL, compared component by component, with the fields major, minor and patch. */
 @Immutable
 final class CelVersion extends StructValue<String, CelVersion> implements Comparable<CelVersion> {
     static final StructTypeReference TYPE = StructTypeReference.create("@version");
 
-    @SuppressWarnings("Immutable") // a record of an immutable list and two texts
+    @SuppressWarnings("Immutable") // a record of an immutable list and two strings
     private final VersionNumber version;
 
     CelVersion(VersionNumber version) {
@@ -44,8 +44,8 @@ final class CelVersion extends StructValue<String, CelVersion> implements Compar
                 .orElseThrow(() ->
                         new EvaluationError(
                                 ExpressionErrorCode.NOT_THERE,
-                                "a version has no part `" + field + "`",
-                                "its parts are `major`, `minor` and `patch`"));
+                                "a version has no field `" + field + "`",
+                                "its fields are `major`, `minor` and `patch`"));
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The diagnostic for an evaluation without a result. The library's own message may quote values,
- * and a value may be a secret: only its position is used.
+ * Builds the diagnostic for a failed evaluation. CEL's own message may quote secret values, so only
+ * its position is used.
  */
 final class EvaluationDiagnostic {
     private static final Pattern POSITION =
@@ -26,7 +26,8 @@ final class EvaluationDiagnostic {
     private final boolean secret;
 
     /**
-     * @param secret whether a secret takes part, so that not even a missing key may be named
+     * @param secret whether the expression uses a secret, in which case missing keys are not named
+     *     either
      */
     EvaluationDiagnostic(
             SubexpressionSpans layout, Map<Long, Integer> positions, CelExpr root, boolean secret) {
@@ -49,21 +50,15 @@ final class EvaluationDiagnostic {
                         : CelErrorCode.INTERNAL_ERROR;
         return switch (code) {
             case DIVIDE_BY_ZERO ->
-                    Diagnostic.error(ExpressionErrorCode.BAD_NUMBER, "this divides by zero", span);
+                    Diagnostic.error(ExpressionErrorCode.BAD_NUMBER, "division by zero", span);
             case NUMERIC_OVERFLOW ->
-                    Diagnostic.error(
-                                    ExpressionErrorCode.BAD_NUMBER,
-                                    "this number gets too large",
-                                    span)
-                            .note("whole numbers go up to 9223372036854775807");
+                    Diagnostic.error(ExpressionErrorCode.BAD_NUMBER, "numeric overflow", span)
+                            .note("the largest integer is 9223372036854775807");
             case ATTRIBUTE_NOT_FOUND -> missing(failure, span);
             case INDEX_OUT_OF_BOUNDS ->
-                    Diagnostic.error(
-                                    ExpressionErrorCode.NOT_THERE,
-                                    "the list has no item at this place",
-                                    span)
-                            .note("items are counted from 0")
-                            .help("ask first: `size(list) > 0 && …`");
+                    Diagnostic.error(ExpressionErrorCode.NOT_THERE, "list index out of range", span)
+                            .note("indexes start at 0")
+                            .help("check first: `size(list) > 0 && …`");
             case BAD_FORMAT ->
                     Diagnostic.error(
                             ExpressionErrorCode.UNREADABLE_VALUE,
@@ -72,13 +67,16 @@ final class EvaluationDiagnostic {
             case ITERATION_BUDGET_EXCEEDED ->
                     Diagnostic.error(
                                     ExpressionErrorCode.TOO_MANY_STEPS,
-                                    "this takes too many steps",
+                                    "too many iterations",
                                     layout.all())
-                            .note("one evaluation may take " + CelDialect.MAX_STEPS + " steps");
+                            .note(
+                                    "one evaluation is limited to "
+                                            + CelDialect.MAX_STEPS
+                                            + " iterations");
             case OVERLOAD_NOT_FOUND ->
                     Diagnostic.error(
                                     ExpressionErrorCode.MIXED_KINDS,
-                                    "these values have types that cannot be combined",
+                                    "these values have incompatible types",
                                     span)
                             .help("convert one of them first: `string(…)`, `int(…)` …");
             default ->
@@ -96,7 +94,7 @@ final class EvaluationDiagnostic {
                         ? "there is no `" + key.group(1) + "` in this mapping"
                         : "this mapping has no such key";
         return Diagnostic.error(ExpressionErrorCode.NOT_THERE, title, span)
-                .help("ask first: `has(thing.field) && …`");
+                .help("check first: `has(thing.field) && …`");
     }
 
     private SourceSpan span(Throwable failure) {

@@ -1,8 +1,8 @@
 package dev.rappel.engine.expr;
 
 /**
- * Tells the CEL library that one of our functions or values has no result. Never leaves this room:
- * {@link Expression#evaluate} turns it into a diagnostic.
+ * Thrown through the CEL library when one of Rappel's functions or conversions fails. Never escapes
+ * this package: {@link Expression#evaluate} turns it into a diagnostic.
  */
 final class EvaluationError extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -30,13 +30,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A CEL expression that has been checked: every name in it is declared, its types fit, and it gives
- * what was asked for. Immutable and safe for many threads.
+ * A compiled CEL expression whose variables, operand types and result type have been checked.
+ * Immutable and thread-safe.
  *
- * <p>Besides standard CEL there are {@code version('3.6')} (with {@code .major}, {@code .minor},
- * {@code .patch}) and {@code filesize('512MB')} (with {@code .bytes}), and {@code
- * duration('1m30s')} reads durations as files write them. Versions, sizes and durations are
- * compared among their own kind only.
+ * <p>In addition to standard CEL it supports {@code version('3.6')} (with {@code .major}, {@code
+ * .minor}, {@code .patch}) and {@code filesize('512MB')} (with {@code .bytes}); {@code
+ * duration('1m30s')} uses the playbook duration syntax. Versions, sizes and durations can only be
+ * compared with values of the same type.
  */
 public final class Expression {
     private final SubexpressionSpans layout;
@@ -62,10 +62,10 @@ public final class Expression {
     }
 
     /**
-     * Reads and checks an expression; never throws for what a user can write.
+     * Parses and checks an expression. Never throws on invalid input.
      *
-     * @param expected what it must give; {@link ValueType.Simple#ANY} for whatever it gives
-     * @param problems gets at least one error if the result is empty
+     * @param expected the required result type, or {@link ValueType.Simple#ANY}
+     * @param problems receives at least one error if the result is empty
      */
     public static Optional<Expression> compile(
             YamlNode.Scalar scalar,
@@ -103,8 +103,8 @@ public final class Expression {
     }
 
     /**
-     * The values that it reads from these bindings, as far into each name as it is written: {@code
-     * health.voters}, not all of {@code health}. What is not known is left out.
+     * Returns the values that the expression reads, by their full path: {@code health.voters}
+     * rather than all of {@code health}. Unknown values are omitted.
      */
     public SequencedMap<String, Value> read(NameBindings bindings) {
         SequencedMap<String, Value> read = new LinkedHashMap<>();
@@ -122,9 +122,9 @@ public final class Expression {
     }
 
     /**
-     * Whether it reads a field of a name, or of an element of one of the name's lists.
+     * Whether the expression reads the given field of a variable.
      *
-     * @param path the fields below the name, with {@code *} for any element of a list
+     * @param path the field path below the variable, with {@code *} for any list element
      */
     public boolean selects(String name, String... path) {
         List<String> wanted = Stream.concat(Stream.of(name), Stream.of(path)).toList();
@@ -145,9 +145,8 @@ public final class Expression {
     }
 
     /**
-     * Gives the value that the expression has for these bindings. A boolean is always given openly,
-     * so secrets can be compared; anything else that was made with a secret is a {@link
-     * Value.Secret}.
+     * Evaluates the expression. A non-boolean result derived from a secret is a {@link
+     * Value.Secret}; booleans never are, so secrets can be compared.
      */
     public EvaluationResult evaluate(NameBindings bindings) {
         List<CelAttributePattern> unknown = new ArrayList<>();
@@ -180,8 +179,8 @@ public final class Expression {
         if (expected == ValueType.Simple.BOOL) {
             throw new EvaluationError(
                     ExpressionErrorCode.UNREADABLE_VALUE,
-                    "this must give true or false, and does not",
-                    "compare what it gives with something");
+                    "the result is not a boolean",
+                    "compare the result with a value");
         }
         return new EvaluationResult.Known(secret ? new Value.Secret(value) : value);
     }
@@ -199,7 +198,7 @@ public final class Expression {
                     throw new EvaluationError(
                             ExpressionErrorCode.NO_VALUE,
                             "`" + name + "` has no value here",
-                            "set it for this host, or ask for it only where it is set");
+                            "define it for this host, or use it only on hosts that define it");
         };
     }
 

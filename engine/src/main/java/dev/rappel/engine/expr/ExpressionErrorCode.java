@@ -2,7 +2,7 @@ package dev.rappel.engine.expr;
 
 import dev.rappel.engine.text.DiagnosticCode;
 
-/** Mistakes in expressions; R0401 to R0419 at load, from R0420 on when they run. */
+/** Error codes for expressions: R0401 to R0419 at load time, R0420 and above at run time. */
 public enum ExpressionErrorCode implements DiagnosticCode {
     SYNTAX("R0401"),
     UNKNOWN_NAME("R0402"),

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Hints for expressions written as in Ansible, Jinja, Python or the shell. Looked for only where
- * CEL could not read the expression, or did not know the name.
+ * Hints for expressions written in Ansible, Jinja, Python or shell syntax. Consulted only after a
+ * syntax error or an unknown name.
  */
 final class ExpressionHints {
     private static final Map<String, String> NAMES =
@@ -48,7 +48,7 @@ final class ExpressionHints {
                     Map.entry("upper", "`text.matches('(?i)…')`, which ignores case"),
                     Map.entry("trim", "`text.matches('\\\\s*…\\\\s*')`"),
                     Map.entry("strip", "`text.matches('\\\\s*…\\\\s*')`"),
-                    Map.entry("lookup", "a variable: an expression reads no files"));
+                    Map.entry("lookup", "a variable instead: expressions cannot read files"));
 
     private static final Map<String, String> FILTERS =
             Map.ofEntries(
@@ -79,33 +79,39 @@ final class ExpressionHints {
                     Map.entry("version", "`version(…) >= version('3.6')`"),
                     Map.entry("match", "`text.matches('^…')`"),
                     Map.entry("search", "`text.matches('…')`"),
-                    Map.entry("succeeded", "the field of the result, such as `result.rc == 0`"),
-                    Map.entry("success", "the field of the result, such as `result.rc == 0`"),
-                    Map.entry("failed", "the field of the result, such as `result.rc != 0`"),
-                    Map.entry("changed", "the field of the result, such as `result.changed`"),
-                    Map.entry("skipped", "the field of the result"),
+                    Map.entry("succeeded", "a check of the result, such as `result.rc == 0`"),
+                    Map.entry("success", "a check of the result, such as `result.rc == 0`"),
+                    Map.entry("failed", "a check of the result, such as `result.rc != 0`"),
+                    Map.entry("changed", "a check of the result, such as `result.changed`"),
+                    Map.entry("skipped", "a check of the result's field"),
                     Map.entry("in", "`a in b`"));
 
-    private static final String EVERYWHERE =
-            "give the variable a value in the play's `defaults`, for hosts that have none";
+    private static final String USE_DEFAULTS =
+            "give the variable a default in the play's `defaults`";
 
     private ExpressionHints() {}
 
-    /** A name that is not declared, but means something elsewhere. */
+    /** Returns the hint for an undeclared name that is a literal in another language. */
     static Optional<Diagnostic> name(String name, SourceSpan span) {
         return Optional.ofNullable(NAMES.get(name))
-                .map(here ->
-                        error("`" + name + "` is not a word of CEL", span, "write `" + here + "`"));
+                .map(replacement ->
+                        error(
+                                "`" + name + "` is not a CEL keyword",
+                                span,
+                                "write `" + replacement + "`"));
     }
 
-    /** A function that does not exist, but does elsewhere. */
+    /** Returns the hint for a function from another language. */
     static Optional<Diagnostic> function(String name, SourceSpan span) {
         return Optional.ofNullable(FUNCTIONS.get(name))
-                .map(here ->
-                        error("`" + name + "` is not a function of CEL", span, "write " + here));
+                .map(replacement ->
+                        error(
+                                "`" + name + "` is not a CEL function",
+                                span,
+                                "write " + replacement));
     }
 
-    /** All habits in an expression that could not be read. */
+    /** Returns a hint for each foreign construct in an expression that failed to parse. */
     static List<Diagnostic> in(SubexpressionSpans layout) {
         List<Diagnostic> found = new ArrayList<>();
         List<ExpressionToken> tokens = layout.tokens();
@@ -136,14 +142,14 @@ final class ExpressionHints {
                     found(
                             "a condition needs no braces",
                             span,
-                            "write the name alone: what stands here is an expression already");
+                            "remove the braces: this value is already an expression");
             case "{%", "%}" ->
                     found(
-                            "this is Jinja, a condition is written in CEL",
+                            "this is Jinja, but conditions are written in CEL",
                             span,
                             "write `a ? b : c`");
-            case "and" -> found("`and` is not a word of CEL", span, "write `&&`");
-            case "or" -> found("`or` is not a word of CEL", span, "write `||`");
+            case "and" -> found("`and` is not a CEL keyword", span, "write `&&`");
+            case "or" -> found("`or` is not a CEL keyword", span, "write `||`");
             case "not" ->
                     before.filter(b -> b.is("is")).isPresent()
                             ? Optional.empty()
@@ -152,21 +158,21 @@ final class ExpressionHints {
                                             "`not in` is not CEL",
                                             layout.span(range(token, next.orElse(token))),
                                             "write `!(a in b)`")
-                                    : found("`not` is not a word of CEL", span, "write `!`");
+                                    : found("`not` is not a CEL keyword", span, "write `!`");
             case "is" -> test(layout, token);
             case "if", "else" ->
                     token.is("else")
                             ? Optional.empty()
-                            : found("`if` is not a word of CEL", span, "write `condition ? a : b`");
-            case "=" -> found("one `=` does not compare", span, "write `==`");
+                            : found("`if` is not a CEL keyword", span, "write `condition ? a : b`");
+            case "=" -> found("a single `=` is not a comparison", span, "write `==`");
             case "===" -> found("`===` is not CEL", span, "write `==`");
             case "<>" -> found("`<>` is not CEL", span, "write `!=`");
             case "**" -> found("`**` is not CEL", span, "multiply: `x * x`");
-            case "&" -> found("one `&` is not CEL", span, "write `&&`");
-            case "~" -> found("`~` is not CEL", span, "join texts with `+`");
+            case "&" -> found("a single `&` is not CEL", span, "write `&&`");
+            case "~" -> found("`~` is not CEL", span, "concatenate strings with `+`");
             case "|" -> filter(span, next, nameBefore(layout, token).isPresent());
             case "“", "”", "„", "‘", "’" ->
-                    found("this quote is not one that CEL knows", span, "write `'` or `\"`");
+                    found("typographic quotes are not valid in CEL", span, "write `'` or `\"`");
             default -> Optional.empty();
         };
     }
@@ -188,20 +194,20 @@ final class ExpressionHints {
             return found(
                     "`is " + (not ? "not " : "") + test.text() + "` is Jinja, not CEL",
                     layout.span(range(is, test)),
-                    EVERYWHERE
+                    USE_DEFAULTS
                             + ", such as `''`, and write `"
                             + name.get()
                             + (defined == not ? " == ''`" : " != ''`")
-                            + "; for a number take one that none has, such as `0`");
+                            + "; for a number, use an otherwise unused value such as `0`");
         }
-        String here = TESTS.getOrDefault(test.text(), "a comparison with `==`, `<`, `in` …");
+        String replacement = TESTS.getOrDefault(test.text(), "a comparison with `==`, `<`, `in` …");
         return found(
                 "`is " + (not ? "not " : "") + test.text() + "` is Jinja, not CEL",
                 layout.span(range(is, test)),
-                not ? "write `!(…)` around " + here : "write " + here);
+                not ? "write `!(…)` around " + replacement : "write " + replacement);
     }
 
-    /** The variable that stands before a token; empty where it is a field of one. */
+    /** Returns the variable before a token; empty if it is a field selection. */
     private static Optional<String> nameBefore(SubexpressionSpans layout, ExpressionToken token) {
         List<ExpressionToken> before = layout.tokens().subList(0, layout.tokens().indexOf(token));
         boolean field = before.size() > 1 && before.get(before.size() - 2).is(".");
@@ -213,13 +219,14 @@ final class ExpressionHints {
     private static Optional<Diagnostic> filter(
             SourceSpan span, Optional<ExpressionToken> next, boolean ofName) {
         if (ofName && next.filter(n -> n.is("default") || n.is("d")).isPresent()) {
-            return found("filters with `|` are Jinja, not CEL", span, EVERYWHERE);
+            return found("filters with `|` are Jinja, not CEL", span, USE_DEFAULTS);
         }
-        Optional<String> here = next.map(ExpressionToken::text).map(FILTERS::get);
+        Optional<String> replacement = next.map(ExpressionToken::text).map(FILTERS::get);
         return found(
                 "filters with `|` are Jinja, not CEL",
                 span,
-                here.map(h -> "write " + h)
+                replacement
+                        .map(h -> "write " + h)
                         .orElse("for \"or\" write `||`; CEL has functions instead of filters"));
     }
 

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Compiles a text to a checked {@link Expression}, or reports diagnostics. */
+/** Compiles source text to a checked {@link Expression}, or reports diagnostics. */
 final class ExpressionReader {
     private final NameScope scope;
     private final ValueType expected;
@@ -51,11 +51,11 @@ final class ExpressionReader {
                                     "this expression is too long",
                                     layout.all())
                             .note("it has more than " + CelDialect.MAX_LENGTH + " characters")
-                            .help("put parts of it into variables"));
+                            .help("move parts of it into variables"));
         }
         if (layout.tokens().isEmpty()) {
             return refused(
-                    error(ExpressionErrorCode.EMPTY, "an expression is missing here", layout.all())
+                    error(ExpressionErrorCode.EMPTY, "empty expression", layout.all())
                             .help("write a condition such as `size(hosts) > 1`, or `true`"));
         }
         try {
@@ -65,15 +65,11 @@ final class ExpressionReader {
             return refused(
                     error(
                                     ExpressionErrorCode.TOO_LARGE,
-                                    "this expression is nested too deep",
+                                    "this expression is nested too deeply",
                                     layout.all())
-                            .help("put parts of it into variables"));
-        } catch (CelValidationException | CelEvaluationException unforeseen) {
-            return refused(
-                    error(
-                            ExpressionErrorCode.SYNTAX,
-                            "this expression cannot be read",
-                            layout.all()));
+                            .help("move parts of it into variables"));
+        } catch (CelValidationException | CelEvaluationException unexpected) {
+            return refused(error(ExpressionErrorCode.SYNTAX, "invalid expression", layout.all()));
         }
     }
 
@@ -84,25 +80,21 @@ final class ExpressionReader {
         DiagnosticCollector found = new DiagnosticCollector();
         NameCheck names = new NameCheck(scope, layout, positions, found);
         names.visit(root);
-        CelTypeConverter bridge = new CelTypeConverter(names.selected());
+        CelTypeConverter converter = new CelTypeConverter(names.selected());
         Map<String, CelType> types = new LinkedHashMap<>();
         names.unknown().forEach(name -> types.put(name, SimpleType.DYN));
-        names.used().forEach((name, declared) -> types.put(name, bridge.toCel(declared.type())));
-        CelValidationResult result = CelDialect.get().check(parsed, types, bridge.structs());
+        names.used().forEach((name, declared) -> types.put(name, converter.toCel(declared.type())));
+        CelValidationResult result = CelDialect.get().check(parsed, types, converter.structs());
         if (result.hasError()) {
-            CelErrorText complaint = new CelErrorText(scope, layout, positions, root);
+            CelErrorText errorText = new CelErrorText(scope, layout, positions, root);
             result.getErrors()
-                    .forEach(issue -> complaint.of(issue, found.hasErrors()).ifPresent(found::add));
+                    .forEach(issue -> errorText.of(issue, found.hasErrors()).ifPresent(found::add));
         }
         new LiteralCheck(scope, layout, positions, found).visit(root);
         problems.addAll(found);
         if (result.hasError() || found.hasErrors()) {
             if (!found.hasErrors()) {
-                problems.add(
-                        error(
-                                ExpressionErrorCode.SYNTAX,
-                                "this expression cannot be read",
-                                layout.all()));
+                problems.add(error(ExpressionErrorCode.SYNTAX, "invalid expression", layout.all()));
             }
             return Optional.empty();
         }
@@ -142,18 +134,18 @@ final class ExpressionReader {
         Diagnostic error =
                 error(
                                 ExpressionErrorCode.WRONG_RESULT,
-                                "this must give "
+                                "this expression must return "
                                         + TypeNames.name(expected)
-                                        + ", and gives "
+                                        + ", but returns "
                                         + words,
                                 layout.all())
-                        .label("gives " + words);
+                        .label("returns " + words);
         if (expected != ValueType.Simple.BOOL) {
             return error;
         }
         if (result.kind() == CelKind.LIST
                 || fits(new ValueType.Table(ValueType.Simple.ANY), result)) {
-            return error.help("ask for its size: `size(…) > 0`");
+            return error.help("test its size: `size(…) > 0`");
         }
         return switch (result.kind()) {
             case STRING -> error.help("compare it: `… == 'word'`, or `… != ''`");
@@ -162,12 +154,15 @@ final class ExpressionReader {
         };
     }
 
-    /** The text is no CEL: say which habit it is, else what stands in the way. */
+    /**
+     * Reports a parse error, preferring a hint about another language's syntax to the generic
+     * message.
+     */
     private Optional<Expression> unreadable(List<CelIssue> issues) {
         Optional<Diagnostic> unfinished = unfinished();
-        List<Diagnostic> habits = unfinished.isPresent() ? List.of() : ExpressionHints.in(layout);
-        if (!habits.isEmpty()) {
-            habits.forEach(problems::add);
+        List<Diagnostic> hints = unfinished.isPresent() ? List.of() : ExpressionHints.in(layout);
+        if (!hints.isEmpty()) {
+            hints.forEach(problems::add);
             return Optional.empty();
         }
         return refused(unfinished.orElseGet(() -> syntax(issues.getFirst())));
@@ -180,7 +175,7 @@ final class ExpressionReader {
                 return Optional.of(
                         error(
                                 ExpressionErrorCode.SYNTAX,
-                                "this text has no closing quote",
+                                "this string has no closing quote",
                                 layout.span(token)));
             }
             if (token.is("(") || token.is("[")) {
@@ -191,7 +186,7 @@ final class ExpressionReader {
                     return Optional.of(
                             error(
                                     ExpressionErrorCode.SYNTAX,
-                                    "this `" + token.text() + "` closes nothing",
+                                    "unmatched `" + token.text() + "`",
                                     layout.span(token)));
                 }
                 open.pop();
@@ -213,35 +208,33 @@ final class ExpressionReader {
         if (message.contains("reserved identifier")) {
             return error(
                             ExpressionErrorCode.RESERVED_WORD,
-                            "`" + word + "` is a word of CEL and cannot be a name",
+                            "`" + word + "` is a reserved word in CEL",
                             span)
-                    .help("give the variable another name, such as `the_" + word + "`");
+                    .help("rename the variable, for example to `the_" + word + "`");
         }
         if (message.contains("recursion") || message.contains("exceeded")) {
             return error(
                             ExpressionErrorCode.TOO_LARGE,
-                            "this expression is nested too deep",
+                            "this expression is nested too deeply",
                             layout.all())
-                    .help("put parts of it into variables");
+                    .help("move parts of it into variables");
         }
         if (message.contains("has() macro")) {
             return error(
                             ExpressionErrorCode.UNKNOWN_FUNCTION,
-                            "`has` asks for a field, and this is none",
+                            "the argument of `has` must be a field selection",
                             layout.span(layout.call(range)))
                     .help(
-                            "write `has(thing.field)`; a name alone has a value on every host: give it one in"
-                                    + " the play's `defaults`, and compare");
+                            "write `has(thing.field)`; to make a variable optional, give it a value in the play's `defaults` and compare with that");
         }
         if (message.startsWith("For input string") || message.contains("out of range")) {
             return error(ExpressionErrorCode.SYNTAX, "this number is too large", span)
-                    .note("whole numbers go up to 9223372036854775807");
+                    .note("the largest integer is 9223372036854775807");
         }
         if (range.from() >= layout.text().stripTrailing().length()) {
-            return error(
-                    ExpressionErrorCode.SYNTAX, "this expression ends too early", layout.all());
+            return error(ExpressionErrorCode.SYNTAX, "unexpected end of expression", layout.all());
         }
-        return error(ExpressionErrorCode.SYNTAX, "`" + word + "` cannot stand here", span);
+        return error(ExpressionErrorCode.SYNTAX, "`" + word + "` is not allowed here", span);
     }
 
     private SubexpressionSpans.Range at(CelIssue issue) {

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One word or sign of an expression. We cut the text ourselves, besides CEL, for two things that
- * CEL does not tell: where a construct ends, and which habits of other languages are in it. It
- * never fails; what it does not know is a sign.
+ * A token of an expression. Rappel tokenizes separately from CEL to find where a construct ends and
+ * to detect syntax from other languages. Tokenizing never fails: an unknown character becomes a
+ * {@code SIGN}.
  *
- * @param from UTF-16 offset of its first character
- * @param to UTF-16 offset after its last
- * @param closed false for a text without its closing quote
+ * @param from UTF-16 start offset
+ * @param to UTF-16 end offset, exclusive
+ * @param closed false for an unterminated string
  */
 record ExpressionToken(Kind kind, String text, int from, int to, boolean closed) {
     enum Kind {
@@ -79,7 +79,10 @@ record ExpressionToken(Kind kind, String text, int from, int to, boolean closed)
         return new ExpressionToken(kind, text.substring(from, to), from, to, true);
     }
 
-    /** The offset of the opening quote of a text that begins here, with or without a prefix. */
+    /**
+     * Returns the offset of the opening quote if a string literal, optionally prefixed, starts
+     * here; otherwise -1.
+     */
     private static int quoteAt(String text, int at) {
         int quote = at;
         while (quote < text.length() && quote < at + 2 && "rRbB".indexOf(text.charAt(quote)) >= 0) {

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Finds mistakes that no value can correct: a version that is none, a division by zero, a word that
- * a choice does not have. Without this check it would show when the playbook runs, or, for a word,
- * never: the comparison would just be false.
+ * Detects invalid literals at load time: a malformed version, a division by zero, a value that is
+ * not one of a choice's options. These would otherwise fail at run time or, for a choice, silently
+ * compare as false.
  */
 final class LiteralCheck {
     private static final Pattern NUMBERS = Pattern.compile("v?[0-9]+(\\.[0-9]+)*");
@@ -53,7 +53,7 @@ final class LiteralCheck {
         List<CelExpr> arguments = call.args();
         switch (call.function()) {
             case "version", "filesize", "duration" ->
-                    onlyText(arguments).ifPresent(t -> reading(call.function(), t, arguments));
+                    onlyText(arguments).ifPresent(t -> checkParses(call.function(), t, arguments));
             case "matches" -> {
                 CelExpr last = arguments.getLast();
                 text(last).ifPresent(t -> pattern(t, last));
@@ -80,17 +80,17 @@ final class LiteralCheck {
         }
     }
 
-    /** A text is not filled in here, so what looks like a template is never what it means. */
+    /** String literals are not interpolated, so {@code {{…}}} in one is always a mistake. */
     private void braces(CelExpr node) {
         problems.add(
                 Diagnostic.error(
                                 ExpressionErrorCode.NOT_CEL,
-                                "a text in a condition is no template",
+                                "strings in a condition are not templates",
                                 span(node))
-                        .help("join it: `'…' + name + '…'`, or write the name alone"));
+                        .help("concatenate with `'…' + name + '…'`, or write the name alone"));
     }
 
-    private void reading(String function, String text, List<CelExpr> arguments) {
+    private void checkParses(String function, String text, List<CelExpr> arguments) {
         try {
             switch (function) {
                 case "version" -> ValueParsers.version(text);
@@ -107,7 +107,7 @@ final class LiteralCheck {
         }
     }
 
-    /** Only what Java and RE2 both refuse is said here; the rest shows when it runs. */
+    /** Reports only patterns that both Java and RE2 reject; other errors surface at run time. */
     private void pattern(String text, CelExpr node) {
         try {
             Pattern.compile(text);
@@ -115,10 +115,10 @@ final class LiteralCheck {
             problems.add(
                     Diagnostic.error(
                                     ExpressionErrorCode.BAD_LITERAL,
-                                    "this is not a regular expression",
+                                    "invalid regular expression",
                                     span(node))
-                            .note("it cannot be read: " + broken.getDescription())
-                            .help("put `\\\\` before a sign that is meant as itself"));
+                            .note("syntax error: " + broken.getDescription())
+                            .help("escape a special character with `\\\\` to match it literally"));
         }
     }
 
@@ -130,34 +130,37 @@ final class LiteralCheck {
                         problems.add(
                                 Diagnostic.error(
                                         ExpressionErrorCode.BAD_LITERAL,
-                                        "this divides by zero",
+                                        "division by zero",
                                         span(divisor))));
     }
 
-    /** Letter by letter {@code 3.10} comes before {@code 3.9}: never what was meant. */
+    /**
+     * Rejects ordering numeric strings, because lexicographically {@code 3.10} comes before {@code
+     * 3.9}.
+     */
     private void order(CelExpr name, CelExpr literal) {
         Optional<String> number = text(literal).filter(t -> NUMBERS.matcher(t).matches());
-        boolean made =
+        boolean converted =
                 name.exprKind().getKind() == CelExpr.ExprKind.Kind.CALL
                         && name.call().function().equals("string")
                         && name.call().args().size() == 1;
-        Optional<String> path = AstWalker.path(made ? name.call().args().getFirst() : name);
+        Optional<String> path = AstWalker.path(converted ? name.call().args().getFirst() : name);
         Optional<ValueType> type = path.flatMap(scope::hosts).flatMap(LiteralCheck::typeOf);
-        if (number.isEmpty() || (!made && type.filter(LiteralCheck::isText).isEmpty())) {
+        if (number.isEmpty() || (!converted && type.filter(LiteralCheck::isText).isEmpty())) {
             return;
         }
         problems.add(
                 Diagnostic.error(
                                 ExpressionErrorCode.TEXT_ORDER,
-                                "texts are compared letter by letter: `3.10` comes before `3.9`",
+                                "strings are compared lexicographically: `3.10` comes before `3.9`",
                                 span(literal))
-                        .label("this is a text")
-                        .help(orderly(path.orElse("…"), number.get(), made)));
+                        .label("this is a string")
+                        .help(orderingHelp(path.orElse("…"), number.get(), converted)));
     }
 
-    private static String orderly(String name, String number, boolean made) {
-        if (made) {
-            return "a version is written in quotes where it is defined; then compare `version("
+    private static String orderingHelp(String name, String number, boolean converted) {
+        if (converted) {
+            return "quote the version where it is defined, then compare `version("
                     + name
                     + ")` and `version('"
                     + number
@@ -197,7 +200,7 @@ final class LiteralCheck {
                                 DidYouMean.closest(text.get(), words)
                                         .map(m -> "did you mean `" + m + "`?")
                                         .orElse(
-                                                "it is one of: `"
+                                                "valid values: `"
                                                         + String.join("`, `", words)
                                                         + "`")));
     }

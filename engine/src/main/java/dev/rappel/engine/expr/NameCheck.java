@@ -45,7 +45,7 @@ final class NameCheck {
                             "getDayOfWeek",
                             "getDayOfYear"));
 
-    /** Enough to remind someone of the rest. */
+    /** The functions listed when there is no close match. */
     private static final List<String> COMMON =
             List.of(
                     "size",
@@ -95,12 +95,12 @@ final class NameCheck {
         return used;
     }
 
-    /** The first words of names that are not declared. */
+    /** The root identifiers of undeclared names. */
     Set<String> unknown() {
         return unknown;
     }
 
-    /** All field names that are asked for anywhere. */
+    /** Every field name that the expression selects. */
     Set<String> selected() {
         return selected;
     }
@@ -125,7 +125,7 @@ final class NameCheck {
                     problems.add(
                             Diagnostic.error(
                                             ExpressionErrorCode.NOT_ALLOWED,
-                                            "an expression cannot make structures of a named type",
+                                            "expressions cannot construct structs",
                                             span(node))
                                     .help("write a mapping: `{'name': value}`"));
             case COMPREHENSION -> comprehension(node.comprehension(), local);
@@ -147,9 +147,7 @@ final class NameCheck {
         visit(loop.result(), inner);
     }
 
-    /**
-     * An identifier with the fields that are selected from it, or a selection from anything else.
-     */
+    /** Visits a chain of field selections, rooted at an identifier or at another expression. */
     private void chain(CelExpr node, Set<String> local) {
         StringBuilder path = new StringBuilder();
         CelExpr inner = node;
@@ -180,15 +178,15 @@ final class NameCheck {
             namespace(root, path, whole);
             return;
         }
-        Optional<Diagnostic> habit = ExpressionHints.name(root, span(first));
-        problems.add(habit.orElseGet(() -> unknownName(root, path, first)));
+        Optional<Diagnostic> hint = ExpressionHints.name(root, span(first));
+        problems.add(hint.orElseGet(() -> unknownName(root, path, first)));
     }
 
     private Diagnostic unknownName(String root, String path, CelExpr first) {
         Diagnostic error =
                 Diagnostic.error(
                                 ExpressionErrorCode.UNKNOWN_NAME,
-                                "nothing is called `" + root + "` here",
+                                "undefined variable `" + root + "`",
                                 span(first))
                         .label("not declared");
         Optional<String> instead = AnsibleVariableHints.instead(root);
@@ -203,10 +201,7 @@ final class NameCheck {
         }
         return error.help(
                 AnsibleVariableHints.insteadOfFact(root)
-                        .orElse(
-                                "if it is a word and not a name, write it in quotes: `'"
-                                        + root
-                                        + "'`"));
+                        .orElse("if this is meant as a string, quote it: `'" + root + "'`"));
     }
 
     private void namespace(String root, String path, CelExpr whole) {
@@ -216,15 +211,15 @@ final class NameCheck {
                 Diagnostic.error(
                         ExpressionErrorCode.UNKNOWN_NAME,
                         alone
-                                ? "`" + root + "` is only the first part of a name"
-                                : "nothing is called `" + path + "` here",
+                                ? "`" + root + "` is a namespace, not a variable"
+                                : "undefined variable `" + path + "`",
                         span(whole));
         Optional<String> meant = alone ? Optional.empty() : DidYouMean.closest(path, inside);
         problems.add(
                 error.label("not declared")
                         .help(
                                 meant.map(m -> "did you mean `" + m + "`?")
-                                        .orElse("there is: " + ticked(inside))));
+                                        .orElse("available: " + ticked(inside))));
     }
 
     private void function(CelExpr node) {
@@ -234,9 +229,9 @@ final class NameCheck {
         }
         SubexpressionSpans.Range range = layout.range(node, positions);
         SourceSpan word = layout.span(wordBefore(node, range));
-        Optional<Diagnostic> habit = ExpressionHints.function(name, word);
-        if (habit.isPresent()) {
-            problems.add(habit.get());
+        Optional<Diagnostic> hint = ExpressionHints.function(name, word);
+        if (hint.isPresent()) {
+            problems.add(hint.get());
             return;
         }
         Set<String> all = new TreeSet<>(FUNCTIONS);
@@ -245,7 +240,7 @@ final class NameCheck {
                 MACROS.contains(name)
                         ? Diagnostic.error(
                                         ExpressionErrorCode.UNKNOWN_FUNCTION,
-                                        "`" + name + "` is not used like this",
+                                        "`" + name + "` is called incorrectly",
                                         word)
                                 .help(
                                         name.equals("has")
@@ -258,7 +253,7 @@ final class NameCheck {
                                 .help(
                                         DidYouMean.closest(name, all)
                                                 .map(m -> "did you mean `" + m + "`?")
-                                                .orElse("there is: " + ticked(COMMON)));
+                                                .orElse("common functions: " + ticked(COMMON)));
         problems.add(error);
     }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The places of the parts of one expression. CEL gives each node one point (a call's is its opening
- * bracket); people need to see the whole of it.
+ * Computes the source spans of subexpressions. CEL gives each node a single position (for a call,
+ * its opening parenthesis), but diagnostics should underline the whole subexpression.
  */
 final class SubexpressionSpans {
     private final String text;
@@ -38,7 +38,7 @@ final class SubexpressionSpans {
         }
     }
 
-    /** A stretch of the expression's text, by UTF-16 offsets. */
+    /** A range of the expression text, in UTF-16 offsets. */
     record Range(int from, int to) {
         Range and(Range other) {
             return new Range(Math.min(from, other.from), Math.max(to, other.to));
@@ -79,13 +79,13 @@ final class SubexpressionSpans {
         return range(tokens.get(index));
     }
 
-    /** CEL counts code points, we count UTF-16 units. */
+    /** Converts CEL's code point offset to a UTF-16 offset. */
     int utf16(int codePoints) {
         int all = text.codePointCount(0, text.length());
         return text.offsetByCodePoints(0, Math.clamp(codePoints, 0, all));
     }
 
-    /** The whole of a node with all its operands and brackets. */
+    /** Returns the range of a node, including its operands and brackets. */
     Range range(CelExpr node, Map<Long, Integer> positions) {
         Integer position = positions.get(node.id());
         if (position == null) {
@@ -128,13 +128,13 @@ final class SubexpressionSpans {
         return whole;
     }
 
-    /** The whole call whose opening bracket stands here. */
+    /** Returns the range of the call with this opening parenthesis. */
     Range call(Range bracket) {
         Integer index = tokenAt.get(bracket.from);
         return index == null ? bracket : call(index);
     }
 
-    /** The range of a call, from the word before the opening bracket to the closing one. */
+    /** Returns the range from the function name to the closing parenthesis. */
     private Range call(int bracket) {
         return range(tokens.get(Math.max(bracket - 1, 0))).and(closing(bracket));
     }

@@ -5,7 +5,7 @@ import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.VersionNumber;
 import java.time.Duration;
 
-/** Reads versions, sizes and durations from texts inside an expression. */
+/** Parses versions, sizes and durations from strings in expressions. */
 final class ValueParsers {
     private ValueParsers() {}
 
@@ -26,7 +26,7 @@ final class ValueParsers {
                         new EvaluationError(
                                 ExpressionErrorCode.UNREADABLE_VALUE,
                                 "this is not a size",
-                                "a size has a unit: `512MB`, `2GiB`"));
+                                "a size needs a unit: `512MB`, `2GiB`"));
     }
 
     static Duration duration(String text) {
@@ -35,6 +35,6 @@ final class ValueParsers {
                         new EvaluationError(
                                 ExpressionErrorCode.UNREADABLE_VALUE,
                                 "this is not a duration",
-                                "a duration has a unit: `90s`, `1m30s`, `500ms`, `2h`"));
+                                "a duration needs a unit: `90s`, `1m30s`, `500ms`, `2h`"));
     }
 }

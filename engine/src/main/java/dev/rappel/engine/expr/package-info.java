@@ -1,14 +1,13 @@
 /**
- * Conditions and orders, written in CEL: {@code when}, {@code until}, {@code assert}, {@code
- * order}.
+ * CEL expressions, as used by {@code when}, {@code until}, {@code assert} and {@code order}.
  *
- * <p>An {@link dev.rappel.engine.expr.Expression} is checked against the declared names and types
- * when the files are read, so that a typo in a guard is an error and never {@code false}. It is
- * evaluated as often as wanted, without side effects, in bounded time, and it says <em>unknown</em>
- * when the answer hangs on something that is not known yet.
+ * <p>An {@link dev.rappel.engine.expr.Expression} is checked against the declared variables and
+ * types at load time, so a typo in a guard is an error rather than {@code false}. Evaluation has no
+ * side effects, takes bounded time, and yields <em>unknown</em> when the result depends on a value
+ * that is not yet available.
  *
- * <p>Everything of the CEL library stays behind this room's wall: its types, its words and its
- * exceptions. Must not know playbooks, modules or hosts.
+ * <p>No type, message or exception of the CEL library leaves this package. Must not depend on
+ * playbooks, modules or hosts.
  */
 @NullMarked
 package dev.rappel.engine.expr;

@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Arguments as Ansible's modules take them, under another name, with another word or at another
- * place, where they mean the same as ours.
+ * Translates Ansible's argument aliases, value synonyms and task-level arguments to Rappel's
+ * equivalents.
  */
 final class AnsibleArguments {
     private AnsibleArguments() {}
 
-    /** Ansible's other names for arguments: the {@code aliases} of its modules. */
+    /** Argument aliases of Ansible's modules. */
     private static final Map<String, String> ALIASES =
             Map.ofEntries(
                     Map.entry("assert.msg", "fail_msg"),
@@ -52,13 +52,13 @@ final class AnsibleArguments {
                     Map.entry("user.createhome", "create_home"),
                     Map.entry("user.user", "name"));
 
-    /** Ansible's other words for a value. */
+    /** Ansible's synonyms for argument values. */
     private static final Map<String, String> VALUES =
             Map.of(
                     "package.state=installed", "present",
                     "package.state=removed", "absent");
 
-    /** Arguments that change nothing here, whatever their value is. */
+    /** Arguments that have no effect in Rappel, regardless of their value. */
     private static final Set<String> WITHOUT_EFFECT =
             Set.of(
                     "command.warn",
@@ -69,8 +69,8 @@ final class AnsibleArguments {
                     "reboot.connect_timeout",
                     "shell.warn");
 
-    /** Arguments with the one value that asks for what is done anyway. */
-    private static final Set<String> DONE_ANYWAY =
+    /** Argument values that request Rappel's only behaviour and can be ignored. */
+    private static final Set<String> IMPLIED =
             Set.of(
                     "blockinfile.backup=false",
                     "blockinfile.unsafe_writes=false",
@@ -118,18 +118,16 @@ final class AnsibleArguments {
                     "user.move_home=false",
                     "user.non_unique=false");
 
-    /**
-     * Arguments that make {@code src} a file of the host, which has an argument of its own here.
-     */
+    /** Arguments that make {@code src} a path on the host, which Rappel calls {@code host_src}. */
     private static final Set<String> ON_HOST =
             Set.of("copy.remote_src=true", "unarchive.copy=false", "unarchive.remote_src=true");
 
-    /** Our name of an argument that Ansible's module of that name also has under this one. */
+    /** Returns Rappel's name for an Ansible argument alias. */
     static Optional<String> name(String module, String argument) {
         return Optional.ofNullable(ALIASES.get(module + "." + argument));
     }
 
-    /** Ansible's other names for one of our arguments. */
+    /** Returns Ansible's aliases for an argument. */
     static List<String> otherNames(String module, String argument) {
         return ALIASES.entrySet().stream()
                 .filter(e -> e.getValue().equals(argument))
@@ -140,7 +138,7 @@ final class AnsibleArguments {
                 .toList();
     }
 
-    /** Ansible's other words for values of one of our arguments. */
+    /** Returns Ansible's synonyms for the values of an argument. */
     static List<String> otherWords(String module, String argument) {
         String start = module + "." + argument + "=";
         return VALUES.keySet().stream()
@@ -150,9 +148,9 @@ final class AnsibleArguments {
                 .toList();
     }
 
-    /** Arguments of Ansible's that a module may be given, and that it does not have. */
+    /** Returns the Ansible arguments that a module accepts but ignores. */
     static List<String> leftOut(String module) {
-        return Stream.concat(WITHOUT_EFFECT.stream(), DONE_ANYWAY.stream())
+        return Stream.concat(WITHOUT_EFFECT.stream(), IMPLIED.stream())
                 .filter(argument -> argument.startsWith(module + "."))
                 .map(argument -> argument.substring(module.length() + 1).replaceFirst("=.*", ""))
                 .distinct()
@@ -161,17 +159,18 @@ final class AnsibleArguments {
     }
 
     /**
-     * The same arguments by our names and words. One that is given under two of its names stays, so
-     * that it is reported.
+     * Rewrites arguments to Rappel's names and values. An argument given under two of its names is
+     * left unchanged so that it gets reported.
      */
     static YamlNode.Mapping translated(String module, YamlNode.Mapping given) {
-        boolean onHost = given.entries().stream().anyMatch(e -> ON_HOST.contains(said(module, e)));
+        boolean onHost =
+                given.entries().stream().anyMatch(e -> ON_HOST.contains(lookupKey(module, e)));
         List<YamlNode.Entry> entries = new ArrayList<>();
         for (YamlNode.Entry entry : given.entries()) {
             String name = entry.key().text();
-            String said = said(module, entry);
+            String said = lookupKey(module, entry);
             if (WITHOUT_EFFECT.contains(module + "." + name)
-                    || DONE_ANYWAY.contains(said)
+                    || IMPLIED.contains(said)
                     || ON_HOST.contains(said)) {
                 continue;
             }
@@ -180,13 +179,13 @@ final class AnsibleArguments {
                             .filter(own -> given.entry(own).isEmpty() && !has(entries, own))
                             .map(own -> renamed(entry.key(), own))
                             .orElse(entry.key());
-            String word = VALUES.get(said(module, new YamlNode.Entry(key, entry.value())));
+            String word = VALUES.get(lookupKey(module, new YamlNode.Entry(key, entry.value())));
             entries.add(
                     word != null && entry.value() instanceof YamlNode.Scalar scalar
                             ? new YamlNode.Entry(key, renamed(scalar, word))
                             : new YamlNode.Entry(key, entry.value()));
         }
-        if (module.equals("package") && onlyAsksSources(entries)) {
+        if (module.equals("package") && onlyUpdatesCache(entries)) {
             entries.add(
                     new YamlNode.Entry(
                             renamed(entries.getFirst().key(), "name"),
@@ -195,8 +194,11 @@ final class AnsibleArguments {
         return new YamlNode.Mapping(entries, given.span());
     }
 
-    /** Ansible's {@code apt} may have no {@code name} then; here it is an empty list. */
-    private static boolean onlyAsksSources(List<YamlNode.Entry> entries) {
+    /**
+     * Whether the task only updates the package cache. Ansible's {@code apt} then needs no {@code
+     * name}; Rappel uses an empty list.
+     */
+    private static boolean onlyUpdatesCache(List<YamlNode.Entry> entries) {
         return (has(entries, "update_cache") || has(entries, "cache_valid_time"))
                 && entries.stream()
                         .allMatch(e ->
@@ -215,10 +217,10 @@ final class AnsibleArguments {
     }
 
     /**
-     * An argument as the sets above have it; a truth as {@code true} or {@code false}, whichever
-     * word stands for it.
+     * Formats an argument as a key of the sets above, with booleans normalized to {@code true} or
+     * {@code false}.
      */
-    private static String said(String module, YamlNode.Entry entry) {
+    private static String lookupKey(String module, YamlNode.Entry entry) {
         return module + "." + entry.key().text() + "=" + written(entry.value());
     }
 
@@ -245,7 +247,7 @@ final class AnsibleArguments {
                 .isPresent();
     }
 
-    /** The arguments with those that stand beside the module; its own count where both say one. */
+    /** Merges task-level arguments into the module's own, which take precedence. */
     static YamlNode.Mapping with(YamlNode.Mapping own, List<YamlNode.Entry> beside) {
         List<YamlNode.Entry> all = new ArrayList<>(own.entries());
         for (YamlNode.Entry entry : beside) {

@@ -27,30 +27,30 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads what a task gives to its module, by what the module declares. */
+/** Reads a task's module arguments and validates them against the module's declaration. */
 final class ArgumentReader {
     private static final Pattern KEY_VALUE =
             Pattern.compile("\\s*[A-Za-z_][A-Za-z0-9_]*=\\S.*", Pattern.DOTALL);
 
     private final ModuleSpec<?> module;
     private final NameScope scope;
-    private final Path folder;
+    private final Path directory;
     private final DiagnosticCollector problems;
     private final TemplatedValueReader inputs;
 
     ArgumentReader(
-            ModuleSpec<?> module, NameScope scope, Path folder, DiagnosticCollector problems) {
+            ModuleSpec<?> module, NameScope scope, Path directory, DiagnosticCollector problems) {
         this.module = module;
         this.scope = scope;
-        this.folder = folder;
+        this.directory = directory;
         this.problems = problems;
         this.inputs = new TemplatedValueReader(scope, problems);
     }
 
     /**
-     * The given arguments; incomplete where a problem was reported.
+     * Returns the arguments, which are incomplete if a problem was reported.
      *
-     * @param beside entries of the task that hold arguments too
+     * @param beside task-level entries that also hold arguments
      */
     SequencedMap<String, TemplatedValue> read(YamlNode.Entry task, List<YamlNode.Entry> beside) {
         int before = problems.size();
@@ -92,7 +92,9 @@ final class ArgumentReader {
         return read;
     }
 
-    /** The value of the variable that stands in for this argument, at its own place. */
+    /**
+     * Returns the value of the argument's fallback variable, located at the variable's definition.
+     */
     private Optional<TemplatedValue> fromVariable(DeclaredArgument argument) {
         return argument.variable()
                 .flatMap(scope::find)
@@ -105,14 +107,16 @@ final class ArgumentReader {
                 });
     }
 
-    /** The argument that was probably meant by a name that does not exist. */
+    /** Returns the closest match for an unknown argument name. */
     private Optional<DeclaredArgument> meant(YamlNode.Scalar name) {
         return AnsibleKeywordHints.sameArgument(module.name(), name.text())
                 .or(() -> DidYouMean.closest(name.text(), names()))
                 .flatMap(module::argument);
     }
 
-    /** Its names are checked whatever its type is: nobody knows which argument it will be. */
+    /**
+     * Reads an unknown argument as any type, so that the variables it references are still checked.
+     */
     private Optional<TemplatedValue> mistyped(YamlNode.Entry entry) {
         return meant(entry.key())
                 .filter(a -> a.meaning() == ArgumentTextKind.CONDITION)
@@ -134,12 +138,12 @@ final class ArgumentReader {
                 problems.add(
                         Diagnostic.error(
                                         ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
-                                        "arguments are a mapping, not `key=value`",
+                                        "arguments must be a mapping, not `key=value`",
                                         scalar.span())
                                 .help(
-                                        "write each on a line of its own below `"
+                                        "write one argument per line under `"
                                                 + name
-                                                + ":`, as `"
+                                                + ":`, such as `"
                                                 + key(scalar.text())
                                                 + ": …`"));
                 return Optional.empty();
@@ -160,19 +164,19 @@ final class ArgumentReader {
             problems.add(
                     Diagnostic.error(
                                     ModuleUseErrorCode.NO_FREE_FORM,
-                                    "`" + name + "` takes its arguments by name",
+                                    "`" + name + "` takes named arguments only",
                                     scalar.span())
                             .note("arguments: " + String.join(", ", names()))
-                            .help("write each on a line of its own below `" + name + ":`"));
+                            .help("write one argument per line under `" + name + ":`"));
             return Optional.empty();
         }
         problems.add(
                 Diagnostic.error(
                                 ModuleUseErrorCode.ARGUMENTS_NOT_MAPPING,
-                                "the arguments of `" + name + "` are a mapping",
+                                "the arguments of `" + name + "` must be a mapping",
                                 DiagnosticPhrases.begin(given))
                         .label("this is " + DiagnosticPhrases.kind(given))
-                        .help("write each as `name: value` on a line of its own"));
+                        .help("write one `name: value` per line"));
         return Optional.empty();
     }
 
@@ -208,7 +212,7 @@ final class ArgumentReader {
         return input;
     }
 
-    /** One element alone may stand for a list of it, as in Ansible. */
+    /** Accepts a single element in place of a list, as Ansible does. */
     private Optional<TemplatedValue> value(YamlNode node, ValueType type) {
         if (!(TypeInference.open(type) instanceof ValueType.Items)
                 || !(node instanceof YamlNode.Scalar scalar)
@@ -219,7 +223,7 @@ final class ArgumentReader {
         if (!TemplatedValueReader.holdsTemplate(scalar)) {
             return inputs.read(list, type);
         }
-        // Only the names in it tell whether it is a list or one element.
+        // Only the types of its variables determine whether the template is a list or one element.
         DiagnosticCollector asList = new DiagnosticCollector();
         Optional<TemplatedValue> whole = new TemplatedValueReader(scope, asList).read(node, type);
         if (whole.isEmpty()) {
@@ -240,7 +244,7 @@ final class ArgumentReader {
             return path;
         }
         String text = value instanceof Value.Scalar scalar ? scalar.written() : "";
-        Optional<Path> file = PlaybookFileLoader.find(text, folder, place, problems);
+        Optional<Path> file = PlaybookFileLoader.find(text, directory, place, problems);
         if (file.isEmpty()) {
             return Optional.empty();
         }
@@ -256,11 +260,10 @@ final class ArgumentReader {
                         Files.isDirectory(file.get())
                                 ? Diagnostic.error(
                                                 ModuleUseErrorCode.LOCAL_FILE,
-                                                name + " is a folder, and a file is needed",
+                                                name + " is a directory, not a file",
                                                 place)
                                         .help(
-                                                "name a file; for several write `{{item}}` in its"
-                                                        + " place, and their names below `loop:`")
+                                                "give the path of a file; for several files, use `{{item}}` and list them under `loop:`")
                                 : Diagnostic.error(
                                         ModuleUseErrorCode.LOCAL_FILE,
                                         name + " cannot be read",
@@ -288,7 +291,7 @@ final class ArgumentReader {
                                 ModuleUseErrorCode.UNKNOWN_ARGUMENT,
                                 "`" + module.name() + "` has no argument `" + name + "`",
                                 name.span())
-                        .label("not known here");
+                        .label("unknown argument");
         Optional<String> instead =
                 AnsibleKeywordHints.insteadOfArgument(module.name(), name.text());
         Optional<String> question = DidYouMean.question(name.text(), known);
@@ -301,16 +304,16 @@ final class ArgumentReader {
                     unknown.help(
                             "`"
                                     + name
-                                    + "` is a word of the task: write it beside `"
+                                    + "` is a task keyword: write it next to `"
                                     + module.name()
-                                    + "`, not below it");
+                                    + "`, not under it");
         }
         problems.add(
                 module.anyName().isPresent()
                         ? unknown
                         : known.isEmpty()
-                                ? unknown.note("it has no arguments")
-                                : unknown.note("it has " + String.join(", ", known)));
+                                ? unknown.note("it takes no arguments")
+                                : unknown.note("valid arguments: " + String.join(", ", known)));
     }
 
     private List<String> names() {
@@ -362,8 +365,8 @@ final class ArgumentReader {
                                             + "` takes only one of "
                                             + DiagnosticPhrases.list(choice.names()),
                                     given.get(1).key().span())
-                            .label("this one too")
-                            .related(given.get(0).key().span(), "the other one"));
+                            .label("conflicting argument")
+                            .related(given.get(0).key().span(), "first given here"));
         } else if (given.isEmpty()
                 && choice.required()
                 && Collections.disjoint(choice.names(), mistyped)) {

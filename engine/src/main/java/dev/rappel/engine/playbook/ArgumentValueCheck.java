@@ -17,10 +17,10 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
 /**
- * Makes the record of a module's arguments as soon as all values are known, so that its conditions
- * are checked before a run.
+ * Builds a module's argument record at load time if all values are constant, so that its validation
+ * runs before any host is contacted.
  *
- * @param given by the names of the arguments
+ * @param given values by argument name
  */
 record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValue> given) {
     private static final Pattern NAMED = Pattern.compile("`([a-z_]+)`");
@@ -29,7 +29,7 @@ record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValue> give
         SequencedMap<String, Value> values = new LinkedHashMap<>();
         for (Map.Entry<String, TemplatedValue> one : given.entrySet()) {
             Optional<Value> value = value(one.getKey(), one.getValue());
-            // A message may hold the value, and nothing masks it yet.
+            // A message could quote the secret, and masking is not set up yet.
             if (value.filter(v -> !SecretTexts.isIn(v)).isEmpty()) {
                 return;
             }
@@ -43,7 +43,7 @@ record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValue> give
         }
     }
 
-    /** The value for the record; for files and expressions, their text. */
+    /** Returns the value to bind; for files and expressions, their source text. */
     private Optional<Value> value(String name, TemplatedValue input) {
         Value written = new Value.Text(input.span().text());
         return switch (module.argument(name)
@@ -58,7 +58,7 @@ record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValue> give
         };
     }
 
-    /** The same at the argument that it names first. */
+    /** Moves the diagnostic to the first argument that its title mentions. */
     private Diagnostic atArgument(Diagnostic wrong) {
         return NAMED.matcher(wrong.title())
                 .results()

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Names that every play has without anybody defining them; Ansible's. */
+/** Variables that are predefined in every play, named as in Ansible. */
 final class BuiltInNames {
     static final String GROUPS = "groups";
 
-    /** The element, in a task with {@code loop}. */
+    /** The loop variable. */
     static final String ITEM = "item";
 
     private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
@@ -33,7 +33,7 @@ final class BuiltInNames {
         return NAMES;
     }
 
-    /** Names that a user must not take for variables of their own. */
+    /** Names that user variables must not have. */
     static final Set<String> RESERVED =
             Set.of(
                     "inventory_hostname",

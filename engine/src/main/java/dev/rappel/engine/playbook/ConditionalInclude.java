@@ -5,12 +5,12 @@ import dev.rappel.engine.inventory.VariableLayers;
 import java.util.List;
 
 /**
- * A file of tasks that is for some hosts only. Which ones is asked once, before its first task:
- * what its tasks change does not stop them half way.
+ * An {@code include_tasks} with a condition. The condition is evaluated once, before the first
+ * included task, so changes made by those tasks cannot cut the file short.
  *
- * @param id tells it from all others of its play, and from every name
- * @param when conditions that must all be true, at least one
- * @param vars the variables on the way to it, the strongest last
+ * @param id unique within the play, and distinct from every variable name
+ * @param when conditions that must all be true; at least one
+ * @param vars variables of this and enclosing includes, highest precedence last
  */
 public record ConditionalInclude(
         String id, List<Expression> when, List<VariableLayers.Layer> vars) {

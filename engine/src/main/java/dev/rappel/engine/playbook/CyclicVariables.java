@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Finds variables that are made of each other, so that none of them can have a value. */
+/** Detects circular references between variables. */
 final class CyclicVariables {
     private final Function<String, Set<InventoryVariable>> variables;
     private final TemplatedVariables definitions;
@@ -31,12 +31,12 @@ final class CyclicVariables {
     }
 
     private void follow(String name, List<InventoryVariable> path) {
-        int again = indexOf(path, name);
-        if (again >= 0) {
-            report(path.subList(again, path.size()));
+        int cycleStart = indexOf(path, name);
+        if (cycleStart >= 0) {
+            report(path.subList(cycleStart, path.size()));
             return;
         }
-        if (done.contains(name) || path.size() > DEEPEST) {
+        if (done.contains(name) || path.size() > MAX_DEPTH) {
             return;
         }
         for (InventoryVariable variable : variables.apply(name)) {
@@ -54,8 +54,8 @@ final class CyclicVariables {
         done.add(name);
     }
 
-    /** A chain of variables this long is followed no further; nobody writes one. */
-    private static final int DEEPEST = 500;
+    /** Reference chains are not followed beyond this depth. */
+    private static final int MAX_DEPTH = 500;
 
     private static int indexOf(List<InventoryVariable> path, String name) {
         for (int i = 0; i < path.size(); i++) {
@@ -66,26 +66,27 @@ final class CyclicVariables {
         return -1;
     }
 
-    private void report(List<InventoryVariable> circle) {
-        InventoryVariable first = circle.getFirst();
+    private void report(List<InventoryVariable> cycle) {
+        InventoryVariable first = cycle.getFirst();
         Diagnostic diagnostic =
                 Diagnostic.error(
                         PlaybookErrorCode.VARIABLE_CYCLE,
-                        circle.size() == 1
+                        cycle.size() == 1
                                 ? "`" + first.name() + "` refers to itself"
                                 : "`"
                                         + first.name()
-                                        + "` refers to itself, by way of "
+                                        + "` refers to itself through "
                                         + DiagnosticPhrases.list(
-                                                circle.stream()
+                                                cycle.stream()
                                                         .skip(1)
                                                         .map(InventoryVariable::name)
                                                         .toList()),
                         first.span());
-        for (InventoryVariable variable : circle.subList(1, circle.size())) {
-            diagnostic = diagnostic.related(variable.span(), "part of the circle");
+        for (InventoryVariable variable : cycle.subList(1, cycle.size())) {
+            diagnostic = diagnostic.related(variable.span(), "part of the cycle");
         }
         problems.add(
-                diagnostic.help("a variable cannot extend itself: give the result another name"));
+                diagnostic.help(
+                        "a variable cannot be defined in terms of itself: use another name for the result"));
     }
 }

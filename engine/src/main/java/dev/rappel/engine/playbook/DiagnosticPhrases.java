@@ -6,32 +6,32 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** Names the parts of a file in messages. */
+/** Phrases that describe YAML nodes and lists of names in diagnostics. */
 final class DiagnosticPhrases {
-    private static final Set<String> NOTHING = Set.of("", "~", "null", "Null", "NULL");
+    private static final Set<String> NULL_LITERALS = Set.of("", "~", "null", "Null", "NULL");
 
-    /** More names than these do not help anybody. */
-    private static final int MOST_NAMES = 5;
+    /** Longer lists are truncated. */
+    private static final int MAX_NAMES = 5;
 
     private DiagnosticPhrases() {}
 
     static String kind(YamlNode node) {
         return switch (node) {
-            case YamlNode.Scalar scalar when isNothing(scalar) -> "nothing";
+            case YamlNode.Scalar scalar when isNothing(scalar) -> "empty";
             case YamlNode.Scalar _ -> "a single value";
             case YamlNode.Sequence _ -> "a list";
             case YamlNode.Mapping _ -> "a mapping";
         };
     }
 
-    /** Whether this is what YAML takes for null. */
+    /** Whether the node is a YAML null. */
     static boolean isNothing(YamlNode node) {
         return node instanceof YamlNode.Scalar scalar
                 && scalar.style() == YamlNode.Style.PLAIN
-                && NOTHING.contains(scalar.text());
+                && NULL_LITERALS.contains(scalar.text());
     }
 
-    /** A place short enough to point at: the first key, the first element, the scalar. */
+    /** Returns a short span to point at: the first key, the first element, or the scalar itself. */
     static SourceSpan begin(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalar.span();
@@ -44,9 +44,9 @@ final class DiagnosticPhrases {
         };
     }
 
-    /** {@code `a`, `b` and 7 more}. */
+    /** Formats names as {@code `a`, `b` and 7 more}. */
     static String list(Collection<String> names) {
-        List<String> shown = names.stream().limit(MOST_NAMES).map(n -> "`" + n + "`").toList();
+        List<String> shown = names.stream().limit(MAX_NAMES).map(n -> "`" + n + "`").toList();
         int more = names.size() - shown.size();
         if (more > 0) {
             return String.join(", ", shown) + " and " + more + " more";

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** The kind of a file, by its content. */
+/** The kind of an input file, detected from its content. */
 public enum DocumentKind {
     PLAYBOOK("playbook"),
     TASKS("list of tasks"),
@@ -29,15 +29,15 @@ public enum DocumentKind {
     }
 
     /**
-     * Looks into a file or folder; what cannot be read is taken for what its name promises, so that
-     * its reader can say what is wrong.
+     * Detects the kind of a file or directory. An unreadable file is classified by its name, so
+     * that the matching reader reports the error.
      */
     public static DocumentKind of(Path file) {
         if (Files.isDirectory(file)) {
             return INVENTORY;
         }
         if (!Files.exists(file)) {
-            // Only its absence can be said, and in words that fit any kind.
+            // Any reader reports a missing file the same way.
             return PLAYBOOK;
         }
         Path name = file.getFileName();
@@ -45,7 +45,7 @@ public enum DocumentKind {
         boolean yaml = YAML.stream().anyMatch(lower::endsWith);
         Optional<SourceText> source = new SourceTextReader().read(file, new DiagnosticCollector());
         if (!yaml && source.filter(DocumentKind::beginsWithSection).isPresent()) {
-            // What is wrong with it as YAML would take long to find out.
+            // An INI file. Letting the YAML parser fail on it would be slow.
             return INVENTORY;
         }
         Optional<YamlNode> root =
@@ -93,7 +93,7 @@ public enum DocumentKind {
     private static DocumentKind mapping(YamlNode.Mapping mapping, String name) {
         if (mapping.entry("tasks").isPresent()
                 || (mapping.entry("hosts").isPresent() && mapping.entry("name").isPresent())) {
-            // A play that lacks its dash.
+            // A play without its leading dash.
             return PLAYBOOK;
         }
         return isInventory(mapping) || name.startsWith("hosts") || name.startsWith("inventory")
@@ -119,9 +119,7 @@ public enum DocumentKind {
                                 .allMatch(e -> GROUP_WORDS.contains(e.key().text())));
     }
 
-    /**
-     * A YAML file with a mistake in it: a first line that begins with a dash makes it a playbook.
-     */
+    /** Classifies invalid YAML: it is a playbook if the first line begins with a dash. */
     private static DocumentKind unreadable(Optional<SourceText> source) {
         if (source.isEmpty()) {
             return PLAYBOOK;

@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Reads what follows {@code -e}: {@code name=value} (several with blanks between, quotes around
- * blanks), {@code @FILE}, or a mapping in YAML or JSON.
+ * Parses the argument of {@code -e}: space-separated {@code name=value} pairs (quoted if they
+ * contain spaces), {@code @FILE}, or a YAML or JSON mapping.
  */
 public final class ExtraVariables {
-    /** The name of the source for typed variables. */
+    /** The source name of variables given directly on the command line. */
     static final String COMMAND_LINE = "-e";
 
     private ExtraVariables() {}
 
-    /** The variables that one {@code -e} gives. */
+    /** Returns the variables defined by one {@code -e}. */
     public static List<InventoryVariable> parse(String text, DiagnosticCollector problems) {
         SourceText source = new SourceText(COMMAND_LINE, text);
         String trimmed = text.strip();
@@ -53,7 +53,7 @@ public final class ExtraVariables {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.EXTRA_VARIABLE,
-                                    "`-e @` without the name of a file",
+                                    "`-e @` needs a file name",
                                     source.all())
                             .help("write `-e @FILE`"));
             return List.of();
@@ -62,11 +62,8 @@ public final class ExtraVariables {
             return VariableFile.read(Path.of(path), problems);
         } catch (InvalidPathException e) {
             problems.add(
-                    Diagnostic.error(
-                                    PlaybookErrorCode.NO_SUCH_FILE,
-                                    "this is not a path",
-                                    source.all())
-                            .note("it has characters that this locale does not know")
+                    Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", source.all())
+                            .note("it contains characters that the current locale cannot encode")
                             .help("run it with `LC_ALL=C.UTF-8`"));
             return List.of();
         }
@@ -96,7 +93,7 @@ public final class ExtraVariables {
         }
     }
 
-    /** Only quotes around the whole value are not part of it: {@code {"a": 1}} keeps its own. */
+    /** Strips quotes only if they enclose the whole value, so {@code {"a": 1}} is unchanged. */
     private static String unquoted(String text) {
         int last = text.length() - 1;
         return last > 0 && isQuote(text.charAt(0)) && text.charAt(last) == text.charAt(0)
@@ -124,14 +121,12 @@ public final class ExtraVariables {
     private static Diagnostic unclosed(SourceSpan word, int quote) {
         return Diagnostic.error(
                         PlaybookErrorCode.EXTRA_VARIABLE,
-                        "this quote is never closed",
+                        "unclosed quote",
                         word.part(quote, quote + 1))
                 .help("close it, or give the value as a mapping: `-e '{\"NAME\": \"it is\"}'`");
     }
 
-    /**
-     * The words of a text as a shell would part them; a quote that is not closed holds to the end.
-     */
+    /** Splits on unquoted whitespace, as a shell does. An unclosed quote extends to the end. */
     private static List<SourceSpan> words(SourceText source) {
         List<SourceSpan> words = new ArrayList<>();
         String text = source.text();

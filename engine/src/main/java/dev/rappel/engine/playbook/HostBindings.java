@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The values of names on one host. A variable that is a template is filled when it is asked for,
- * and the secrets among them are told as soon as they have a value.
+ * Resolves variables for one host. Templated variables are rendered on first use, and secrets are
+ * registered for masking as soon as they are resolved.
  */
 final class HostBindings implements NameBindings {
     private final VariableLayers vars;
@@ -25,8 +25,8 @@ final class HostBindings implements NameBindings {
     private final NameBindings seen;
     private final TemplatedVariables definitions;
     private final Consumer<String> mask;
-    private final Map<String, Bound> found = new HashMap<>();
-    private final Set<String> asking = new HashSet<>();
+    private final Map<String, Bound> cache = new HashMap<>();
+    private final Set<String> resolving = new HashSet<>();
 
     HostBindings(
             VariableLayers vars,
@@ -45,21 +45,21 @@ final class HostBindings implements NameBindings {
 
     @Override
     public Bound find(String name) {
-        Bound known = found.get(name);
+        Bound known = cache.get(name);
         if (known != null) {
             return known;
         }
-        if (!asking.add(name)) {
-            // A circle of variables; it has been reported where they are defined.
+        if (!resolving.add(name)) {
+            // A reference cycle, already reported at load time.
             return new Unknown();
         }
-        Bound answer = look(name);
-        asking.remove(name);
-        found.put(name, answer);
+        Bound answer = resolve(name);
+        resolving.remove(name);
+        cache.put(name, answer);
         return answer;
     }
 
-    private Bound look(String name) {
+    private Bound resolve(String name) {
         InventoryVariable given = extra.variables().get(name);
         if (given != null) {
             return value(given);
@@ -69,8 +69,11 @@ final class HostBindings implements NameBindings {
             return value(definition.get().variable());
         }
         Bound earlier = seen.find(name);
-        if (earlier instanceof Known(Value told)) {
-            Value value = definitions.secrets().contains(name) ? new Value.Secret(told) : told;
+        if (earlier instanceof Known(Value runtimeValue)) {
+            Value value =
+                    definitions.secrets().contains(name)
+                            ? new Value.Secret(runtimeValue)
+                            : runtimeValue;
             SecretTexts.tell(value, mask);
             return new Known(value);
         }

@@ -15,16 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Fills templates where no host is chosen yet, from what is the same on all of them: the play's
- * variables and {@code -e}.
- */
+/** Renders templates before hosts are selected, using only the play's variables and {@code -e}. */
 final class HostIndependentValues {
     private final Map<String, Value> values = new LinkedHashMap<>();
     private final NameScope scope;
 
     /**
-     * @param layers the weakest first
+     * @param layers lowest precedence first
      */
     HostIndependentValues(List<VariableLayers.Layer> layers) {
         List<NameScope.Declared> declared = new ArrayList<>();
@@ -43,7 +40,7 @@ final class HostIndependentValues {
         scope = NameScope.empty().with(declared);
     }
 
-    /** The text that a template makes; why it makes none is reported. */
+    /** Renders a template, or reports why it cannot be rendered. */
     Optional<String> fill(YamlNode.Scalar template, DiagnosticCollector problems) {
         Optional<TemplatedValue> input =
                 new TemplatedValueReader(scope, problems).read(template, ValueType.Simple.TEXT);

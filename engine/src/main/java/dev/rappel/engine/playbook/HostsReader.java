@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads which hosts a play is for. */
+/** Reads a play's {@code hosts} and selects the matching hosts. */
 final class HostsReader {
     private final PlaybookContext request;
     private final Optional<Inventory> inventory;
@@ -33,10 +33,10 @@ final class HostsReader {
     }
 
     /**
-     * @param pattern empty where it is wrong or missing
-     * @param hosts those that it selects
-     * @param leftOut how it would be said that the limit leaves none of them; such a play is passed
-     *     over while others have hosts
+     * @param pattern empty if invalid or missing
+     * @param hosts the selected hosts
+     * @param leftOut the diagnostic if {@code --limit} excludes every host; such a play is skipped
+     *     as long as another play has hosts
      */
     record Selected(Optional<String> pattern, List<Host> hosts, Optional<Diagnostic> leftOut) {
         static final Selected NONE = new Selected(Optional.empty(), List.of());
@@ -52,7 +52,7 @@ final class HostsReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
-                                    "this play does not say for which hosts it is",
+                                    "this play has no `hosts`",
                                     entry.map(e -> e.key().span()).orElse(begin))
                             .help("add `hosts: PATTERN`, or `hosts: all`"));
             return Selected.NONE;
@@ -64,7 +64,7 @@ final class HostsReader {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
-                                        "`hosts` is a pattern or a list of patterns",
+                                        "`hosts` must be a pattern or a list of patterns",
                                         DiagnosticPhrases.begin(mapping))
                                 .label("this is a mapping"));
                 yield Selected.NONE;
@@ -83,7 +83,7 @@ final class HostsReader {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
-                                        "a pattern is a text",
+                                        "a host pattern must be a string",
                                         DiagnosticPhrases.begin(item))
                                 .label("this is " + DiagnosticPhrases.kind(item)));
             }
@@ -107,7 +107,7 @@ final class HostsReader {
             TextPositions places = (from, to) -> ScalarPositions.within(scalar, from, to);
             return HostPattern.parse(scalar.text(), places, problems);
         }
-        // A pattern is needed before there are hosts.
+        // The pattern cannot depend on host variables.
         return shared.fill(scalar, problems)
                 .flatMap(text ->
                         HostPattern.parse(text, TextPositions.whole(scalar.span()), problems));
@@ -123,16 +123,16 @@ final class HostsReader {
         }
         DiagnosticCollector found = new DiagnosticCollector();
         List<Host> hosts = pattern.select(inventory.get(), request.limit().get(), found);
-        List<Diagnostic> told = found.sorted();
+        List<Diagnostic> diagnostics = found.sorted();
         boolean leftOut =
                 hosts.isEmpty()
-                        && told.size() == 1
-                        && told.getFirst().code() == InventoryErrorCode.NOTHING_SELECTED
+                        && diagnostics.size() == 1
+                        && diagnostics.getFirst().code() == InventoryErrorCode.NOTHING_SELECTED
                         && !pattern.select(inventory.get(), new DiagnosticCollector()).isEmpty();
         if (leftOut) {
-            return new Selected(text, hosts, Optional.of(told.getFirst()));
+            return new Selected(text, hosts, Optional.of(diagnostics.getFirst()));
         }
-        told.forEach(problems::add);
+        diagnostics.forEach(problems::add);
         return new Selected(text, hosts);
     }
 }

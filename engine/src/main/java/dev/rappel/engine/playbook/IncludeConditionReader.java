@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads for which hosts files of tasks are. */
+/** Reads the {@code when} conditions of includes. */
 final class IncludeConditionReader {
     private final TaskVariablesReader names;
     private final NameUses nameUses;
     private final DiagnosticCollector problems;
 
-    /** The tasks of a file share what is asked before it. */
+    /** Cached so that all tasks of an included file share one condition. */
     private final Map<String, ConditionalInclude> known = new HashMap<>();
 
     IncludeConditionReader(
@@ -25,22 +25,23 @@ final class IncludeConditionReader {
     }
 
     /**
-     * The files on the way to a task that are for some hosts only.
+     * Returns the conditional includes that enclose a task.
      *
-     * @param way the elements that led there, outermost first
-     * @param number how many tasks come before it
+     * @param ancestors the enclosing include elements, outermost first
+     * @param number the task's index in the play
      */
-    List<ConditionalInclude> read(List<YamlNode.Mapping> way, int number) {
+    List<ConditionalInclude> read(List<YamlNode.Mapping> ancestors, int number) {
         List<ConditionalInclude> found = new ArrayList<>();
         List<YamlNode> when = new ArrayList<>();
         StringBuilder id = new StringBuilder("include");
-        for (int i = 0; i < way.size(); i++) {
-            way.get(i).entry("when").ifPresent(e -> when.add(e.value()));
-            id.append(' ').append(DiagnosticPhrases.begin(way.get(i)).at());
-            if (IncludeResolver.isAskedOnce(way.get(i)) && !when.isEmpty()) {
+        for (int i = 0; i < ancestors.size(); i++) {
+            ancestors.get(i).entry("when").ifPresent(e -> when.add(e.value()));
+            id.append(' ').append(DiagnosticPhrases.begin(ancestors.get(i)).at());
+            if (IncludeResolver.isAskedOnce(ancestors.get(i)) && !when.isEmpty()) {
                 String name = id.toString();
                 if (!known.containsKey(name)) {
-                    known.put(name, include(name, way.subList(0, i + 1), when, found, number));
+                    known.put(
+                            name, include(name, ancestors.subList(0, i + 1), when, found, number));
                 }
                 found.add(known.get(name));
                 when.clear();
@@ -51,11 +52,11 @@ final class IncludeConditionReader {
 
     private ConditionalInclude include(
             String id,
-            List<YamlNode.Mapping> way,
+            List<YamlNode.Mapping> ancestors,
             List<YamlNode> when,
             List<ConditionalInclude> outer,
             int number) {
-        TaskVariablesReader.Found local = names.on(way, number);
+        TaskVariablesReader.Found local = names.on(ancestors, number);
         TemplatedValueReader inputs =
                 new TemplatedValueReader(names.scope(local.names()), problems);
         List<Expression> conditions = new ArrayList<>();

@@ -10,20 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Opens a playbook and all that it imports and includes. */
+/** Loads a playbook and expands its imports and includes. */
 final class IncludeResolver {
-    /** Files within files; more is a mistake that no reader could follow. */
+    /** The maximum nesting depth of includes. */
     static final int DEEPEST = 20;
 
-    /** Tasks after all includes; a file that is included by files that are included … adds up. */
+    /** The maximum number of tasks after expansion, which nested includes can multiply. */
     static final int MOST_TASKS = 20_000;
 
     private static final String INCLUDE = "include_tasks";
     private static final List<String> INCLUDES = List.of(INCLUDE, "import_tasks");
     private static final String IMPORT = "import_playbook";
-    private static final List<String> BESIDE_INCLUDE =
+    private static final List<String> INCLUDE_KEYWORDS =
             List.of("name", "when", "vars", "become", "become_user", "tags");
-    private static final List<String> BESIDE_IMPORT = List.of("name", "when", "vars", "tags");
+    private static final List<String> IMPORT_KEYWORDS = List.of("name", "when", "vars", "tags");
 
     private final PlaybookFileLoader files;
     private final DiagnosticCollector problems;
@@ -34,7 +34,7 @@ final class IncludeResolver {
         this.problems = problems;
     }
 
-    /** One way in: a file, and the files and elements by which it was reached. */
+    /** A file and the chain of includes that leads to it. */
     private record Trail(
             PlaybookFileLoader.Opened file, List<YamlNode.Mapping> elements, List<Step> steps) {
         record Step(PlaybookFileLoader.Opened file, SourceSpan place) {}
@@ -64,7 +64,7 @@ final class IncludeResolver {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.NOT_PLAYS,
-                                    "a playbook is a list of plays",
+                                    "a playbook must be a list of plays",
                                     begin(root))
                             .label("this is " + DiagnosticPhrases.kind(root))
                             .help("begin each play with `- hosts: …`"));
@@ -75,7 +75,7 @@ final class IncludeResolver {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.NOT_A_PLAY,
-                                        "a play is a mapping",
+                                        "a play must be a mapping",
                                         begin(item))
                                 .label("this is " + DiagnosticPhrases.kind(item))
                                 .help("begin each play with `- hosts: …`"));
@@ -125,7 +125,7 @@ final class IncludeResolver {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.NOT_TASKS,
-                                        "tasks are a list",
+                                        "tasks must be a list",
                                         begin(node))
                                 .label("this is " + DiagnosticPhrases.kind(node))
                                 .help("begin each task with `- `"));
@@ -142,7 +142,7 @@ final class IncludeResolver {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.NOT_TASKS,
-                                        "a task is a mapping",
+                                        "a task must be a mapping",
                                         begin(item))
                                 .label("this is " + DiagnosticPhrases.kind(item))
                                 .help("begin each task with `- name: …`"));
@@ -163,12 +163,15 @@ final class IncludeResolver {
                                         PlaybookErrorCode.TOO_DEEP,
                                         "there are more than " + MOST_TASKS + " tasks",
                                         begin(task))
-                                .note("tasks of a file count each time it is included"));
+                                .note("the tasks of a file count each time it is included"));
             }
         }
     }
 
-    /** Reports a block, which does not exist here; its tasks are checked all the same. */
+    /**
+     * Keeps an unsupported {@code block} so that it is reported, and still checks the tasks inside
+     * it.
+     */
     private boolean block(YamlNode.Mapping task, Trail trail, List<TaskDraft> tasks) {
         if (task.entry("block").isEmpty()) {
             return false;
@@ -208,7 +211,7 @@ final class IncludeResolver {
                                             + "` is a playbook, not a list of tasks",
                                     include.value().span())
                             .related(begin(root), "its first play")
-                            .help("import it beside the plays: `- import_playbook: …`"));
+                            .help("import it at the top level: `- import_playbook: …`"));
             return;
         }
         tasks(root, include.value().span(), next, tasks);
@@ -220,7 +223,10 @@ final class IncludeResolver {
                 .findFirst();
     }
 
-    /** Whether what stands beside it holds for the file as a whole, and not for each task. */
+    /**
+     * Whether the element is an {@code include_tasks}, whose keywords apply to the file as a whole
+     * rather than to each task.
+     */
     static boolean isAskedOnce(YamlNode.Mapping element) {
         return include(element).filter(e -> plain(e.key().text()).equals(INCLUDE)).isPresent();
     }
@@ -229,21 +235,21 @@ final class IncludeResolver {
         return dev.rappel.engine.module.Modules.plainName(word);
     }
 
-    /** Allows only those keywords beside an include that hold for everything in its file. */
-    private void beside(YamlNode.Entry include, YamlNode.Mapping element) {
+    /** Rejects keywords that are not allowed on an include or import. */
+    private void checkKeywords(YamlNode.Entry include, YamlNode.Mapping element) {
         String word = plain(include.key().text());
-        List<String> allowed = word.equals(IMPORT) ? BESIDE_IMPORT : BESIDE_INCLUDE;
+        List<String> allowed = word.equals(IMPORT) ? IMPORT_KEYWORDS : INCLUDE_KEYWORDS;
         for (YamlNode.Entry entry : element.entries()) {
             String other = entry.key().text();
             if (!other.equals(include.key().text()) && !allowed.contains(other)) {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.INCLUDE_WORD,
-                                        "`" + entry.key() + "` cannot stand beside `" + word + "`",
+                                        "`" + entry.key() + "` cannot be used with `" + word + "`",
                                         entry.key().span())
-                                .note("allowed are " + String.join(", ", allowed))
+                                .note("allowed keywords: " + String.join(", ", allowed))
                                 .help(
-                                        "write it on the "
+                                        "set it on the "
                                                 + (word.equals(IMPORT) ? "plays" : "tasks")
                                                 + " in the file"));
             }
@@ -251,14 +257,14 @@ final class IncludeResolver {
     }
 
     private Optional<Trail> enter(YamlNode.Entry entry, YamlNode.Mapping element, Trail trail) {
-        beside(entry, element);
+        checkKeywords(entry, element);
         YamlNode value = entry.value();
         if (value instanceof YamlNode.Mapping arguments && arguments.entry("file").isPresent()) {
             value = arguments.entry("file").get().value();
             arguments.entries().stream()
                     .map(YamlNode.Entry::key)
                     .filter(k -> !k.text().equals("file"))
-                    .forEach(k -> problems.add(notTaken(entry, k)));
+                    .forEach(k -> problems.add(unsupportedArgument(entry, k)));
         }
         if (!(value instanceof YamlNode.Scalar path) || path.text().isBlank()) {
             problems.add(
@@ -273,10 +279,10 @@ final class IncludeResolver {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                    "the path of a file to include cannot hold `{{…}}`",
+                                    "the path of an included file cannot contain `{{…}}`",
                                     path.span())
                             .note("all files are read and checked before anything runs")
-                            .help("include each file with a `when` of its own"));
+                            .help("include each file separately, with its own `when`"));
             return Optional.empty();
         }
         Optional<PlaybookFileLoader.Opened> next =
@@ -299,12 +305,12 @@ final class IncludeResolver {
         return Optional.of(trail.into(next.get(), element, path.span()));
     }
 
-    private static Diagnostic notTaken(YamlNode.Entry include, YamlNode.Scalar key) {
+    private static Diagnostic unsupportedArgument(YamlNode.Entry include, YamlNode.Scalar key) {
         return Diagnostic.error(
                         PlaybookErrorCode.INCLUDE_WORD,
-                        "`" + include.key() + "` takes only `file`, and not `" + key + "`",
+                        "`" + include.key() + "` takes only `file`, not `" + key + "`",
                         key.span())
-                .help("write `when`, `vars`, `become` and `tags` beside `" + include.key() + "`");
+                .help("write `when`, `vars`, `become` and `tags` next to `" + include.key() + "`");
     }
 
     private static Diagnostic cycle(PlaybookFileLoader.Opened next, SourceSpan place, Trail trail) {
@@ -313,7 +319,7 @@ final class IncludeResolver {
                                 PlaybookErrorCode.INCLUDE_CYCLE,
                                 "`" + next.name() + "` includes itself",
                                 place)
-                        .label("this leads back to it");
+                        .label("this include closes the cycle");
         boolean within = false;
         for (Trail.Step step : trail.steps()) {
             within |= step.file().real().equals(next.real());

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** A text that stands right after a module's name, where Ansible has {@code a=1 b=2} as well. */
+/** Detects Ansible's {@code a=1 b=2} argument syntax in a module's free-form string. */
 final class KeyValueArgumentCheck {
     private static final Pattern KEYS = Pattern.compile("(?:^|\\s)([A-Za-z_][A-Za-z0-9_]*)=");
     private static final Pattern QUOTED =
@@ -19,16 +19,16 @@ final class KeyValueArgumentCheck {
 
     private KeyValueArgumentCheck() {}
 
-    /** The names in {@code a=1 b=2}. */
+    /** Returns the keys in {@code a=1 b=2}. */
     static List<String> keys(String text) {
         return KEYS.matcher(text).results().map(r -> r.group(1)).toList();
     }
 
     /**
-     * An argument that Ansible takes out of a text, {@code make creates=/a}, and that would be a
-     * word of it here. What is in quotes belongs to the text there too.
+     * Reports an argument that Ansible would extract from the string, as in {@code make
+     * creates=/a}, but Rappel would pass to the command. Quoted text is ignored, as in Ansible.
      *
-     * @param name the module's, as it is written
+     * @param name the module name as written
      */
     static Optional<Diagnostic> argument(
             ModuleSpec<?> module, YamlNode.Scalar name, YamlNode.Scalar text) {
@@ -64,9 +64,9 @@ final class KeyValueArgumentCheck {
                                         "write "
                                                 + DiagnosticPhrases.list(
                                                         keys.stream().map(k -> k + ": …").toList())
-                                                + " below `"
+                                                + " under `"
                                                 + name
-                                                + ":`, each on a line of its own"))
+                                                + ":`, one per line"))
                         .help("if it belongs to the command itself, put it in quotes"));
     }
 

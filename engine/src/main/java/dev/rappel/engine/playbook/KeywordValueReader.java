@@ -17,17 +17,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Reads what stands behind the words of plays and tasks where no template may stand. */
+/** Reads the values of play and task keywords that cannot depend on the host. */
 final class KeywordValueReader {
     private final DiagnosticCollector problems;
     private final HostIndependentValues shared;
     private final String insteadOfTemplate;
 
     /**
-     * @param shared what templates are filled from
+     * @param shared the variables available to templates
      */
     KeywordValueReader(HostIndependentValues shared, DiagnosticCollector problems) {
-        this(shared, "write the value itself", problems);
+        this(shared, "use a literal value", problems);
     }
 
     private KeywordValueReader(
@@ -37,7 +37,7 @@ final class KeywordValueReader {
         this.problems = problems;
     }
 
-    /** The same, with another way out where a template needs to know the host. */
+    /** Returns a reader that uses this help text when a template depends on the host. */
     KeywordValueReader insteadOfTemplate(String help) {
         return new KeywordValueReader(shared, help, problems);
     }
@@ -46,7 +46,7 @@ final class KeywordValueReader {
         return filled(node).flatMap(n -> NodeDecoder.decode(n, type, problems));
     }
 
-    /** The node with its template filled in; one that needs to know the host is reported. */
+    /** Renders the node's template, reporting an error if it depends on the host. */
     Optional<YamlNode> filled(YamlNode node) {
         if (!TemplatedValueReader.holdsTemplate(node)) {
             return Optional.of(node);
@@ -62,9 +62,10 @@ final class KeywordValueReader {
         problems.add(
                 Diagnostic.error(
                                 PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                "this `{{…}}` has no value here",
+                                "this `{{…}}` cannot be resolved here",
                                 DiagnosticPhrases.begin(node))
-                        .note("only the play's `vars` and `-e` are known before hosts are chosen")
+                        .note(
+                                "only the play's `vars` and `-e` are available before hosts are selected")
                         .help(insteadOfTemplate));
         return Optional.empty();
     }
@@ -75,7 +76,7 @@ final class KeywordValueReader {
                 .filter(t -> !t.isEmpty());
     }
 
-    /** The title of a play, as written where a template in it needs to know the host. */
+    /** Returns a play's title, unrendered if it depends on the host. */
     Optional<String> title(YamlNode node) {
         return node instanceof YamlNode.Scalar template && TemplatedValueReader.holdsTemplate(node)
                 ? shared.fill(template, new DiagnosticCollector())
@@ -88,23 +89,23 @@ final class KeywordValueReader {
                 .map(v -> v instanceof Value.Bool bool && bool.truth());
     }
 
-    OptionalInt whole(YamlNode node, int least, int most) {
+    OptionalInt whole(YamlNode node, int min, int max) {
         Optional<Value> value = decode(node, ValueType.Simple.WHOLE);
         if (value.isEmpty() || !(value.get() instanceof Value.Whole number)) {
             return OptionalInt.empty();
         }
-        if (number.number() < least || number.number() > most) {
+        if (number.number() < min || number.number() > max) {
             problems.add(
                     Diagnostic.error(
                             PlaybookErrorCode.OUT_OF_RANGE,
-                            "this must be from " + least + " to " + most,
+                            "this must be between " + min + " and " + max,
                             node.span()));
             return OptionalInt.empty();
         }
         return OptionalInt.of((int) number.number());
     }
 
-    /** Seconds, as Ansible has them, or a duration with its unit. */
+    /** Reads a number of seconds, as in Ansible, or a duration with a unit. */
     Optional<Duration> seconds(YamlNode node) {
         Optional<YamlNode> filled = filled(node);
         if (filled.isPresent()
@@ -121,9 +122,7 @@ final class KeywordValueReader {
                 .map(v -> v instanceof Value.Time time ? time.duration() : Duration.ZERO);
     }
 
-    /**
-     * A list of texts, or one text alone, or several with commas between, as Ansible reads tags.
-     */
+    /** Reads tags as Ansible does: a list, a single string, or a comma-separated string. */
     Set<String> tags(YamlNode node) {
         Set<String> tags = new LinkedHashSet<>();
         for (YamlNode item :
@@ -138,7 +137,7 @@ final class KeywordValueReader {
         return tags;
     }
 
-    /** A list of texts, or one alone. */
+    /** Reads a list of strings or a single string. */
     List<YamlNode.Scalar> names(YamlNode node) {
         List<YamlNode.Scalar> names = new ArrayList<>();
         for (YamlNode item :
@@ -150,30 +149,36 @@ final class KeywordValueReader {
         return names;
     }
 
-    /** Reports a word that is none, with what was probably meant. */
+    /** Reports an unknown keyword and suggests the closest match. */
     void unknown(
-            PlaybookErrorCode code, String where, YamlNode.Scalar word, Collection<String> known) {
+            PlaybookErrorCode code,
+            String where,
+            YamlNode.Scalar keyword,
+            Collection<String> known) {
         Diagnostic unknown =
-                Diagnostic.error(code, "`" + word + "` is not a word of " + where, word.span())
-                        .label("not known here");
-        Optional<String> question = DidYouMean.question(word.text(), known);
+                Diagnostic.error(
+                                code,
+                                "`" + keyword + "` is not a keyword of " + where,
+                                keyword.span())
+                        .label("unknown keyword");
+        Optional<String> question = DidYouMean.question(keyword.text(), known);
         problems.add(
                 question.isPresent()
                         ? unknown.help(question.get())
-                        : unknown.note("known are " + String.join(", ", known)));
+                        : unknown.note("valid keywords: " + String.join(", ", known)));
     }
 
-    /** Reports a word that Ansible has, with what is written in its place here. */
-    void ansible(PlaybookErrorCode code, String where, YamlNode.Scalar word, String instead) {
+    /** Reports an unsupported Ansible keyword with a hint. */
+    void ansible(PlaybookErrorCode code, String where, YamlNode.Scalar keyword, String instead) {
         problems.add(
                 Diagnostic.error(
                                 code,
                                 "`"
-                                        + word
-                                        + "` is Ansible's; Rappel's "
+                                        + keyword
+                                        + "` is an Ansible keyword that Rappel's "
                                         + where
-                                        + " have no such word",
-                                word.span())
+                                        + " do not support",
+                                keyword.span())
                         .help(instead));
     }
 }

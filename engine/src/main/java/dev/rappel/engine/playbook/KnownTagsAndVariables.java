@@ -4,10 +4,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The tags and variables of a playbook, to check the names on a command line.
+ * The tags and variables of a playbook, used to validate names given on the command line.
  *
- * @param tags that some play or task has
- * @param variables that are defined without {@code -e}, or used, or asked for by a module
+ * @param tags tags of any play or task
+ * @param variables variables that are defined other than by {@code -e}, referenced, or read by a
+ *     module
  */
 record KnownTagsAndVariables(Set<String> tags, Set<String> variables) {
     KnownTagsAndVariables() {

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Goes over all uses of names in a play: is there a value when it is needed, on every host, and
- * does it fit where it is known already.
+ * Checks every variable reference in a play: it must be defined on every host by the time it is
+ * used, and values known at load time must have the expected type.
  */
 final class NameUseCheck {
     private final PlayNames names;
@@ -39,7 +39,7 @@ final class NameUseCheck {
     private final VariableLayers common;
     private final List<VariableLayers> vars;
 
-    /** The variables of a name: the different ones that hosts have, and the hosts without one. */
+    /** The distinct definitions of a variable, and the indexes of the hosts that lack one. */
     private record Defined(Set<InventoryVariable> variables, List<Integer> lacking) {}
 
     private final Map<String, Defined> defined = new HashMap<>();
@@ -59,7 +59,7 @@ final class NameUseCheck {
         this.vars = hosts.stream().map(names::vars).toList();
     }
 
-    /** Gives the names that are used, those within the values of others included. */
+    /** Checks the references and returns the referenced names, including indirect ones. */
     Set<String> check(NameUses nameUses) {
         Map<String, List<Use>> byName = new LinkedHashMap<>();
         Deque<Use> todo = new ArrayDeque<>(nameUses.uses());
@@ -79,7 +79,10 @@ final class NameUseCheck {
         return byName.keySet();
     }
 
-    /** A variable that is a template uses names of its own, as early as the variable is used. */
+    /**
+     * Returns the references inside a templated variable, attributed to the task that uses the
+     * variable.
+     */
     private List<Use> inside(InventoryVariable variable, Use use) {
         TemplatedVariables.Compiled compiled = definitions.compile(variable);
         compiled.problems().sorted().stream()
@@ -109,10 +112,10 @@ final class NameUseCheck {
     }
 
     private Defined defined(String name) {
-        return defined.computeIfAbsent(name, this::look);
+        return defined.computeIfAbsent(name, this::findDefinitions);
     }
 
-    private Defined look(String name) {
+    private Defined findDefinitions(String name) {
         Optional<VariableLayers.Definition> everywhere = common.find(name);
         if (everywhere.isPresent()) {
             return new Defined(Set.of(everywhere.get().variable()), List.of());
@@ -151,13 +154,13 @@ final class NameUseCheck {
             return;
         }
         for (Use use : uses) {
-            List<String> bare =
+            List<String> undefinedOn =
                     known.lacking().stream()
                             .filter(i -> use.needed() && !isGuarded(use, hosts.get(i)))
                             .map(i -> hosts.get(i).name())
                             .toList();
-            if (!bare.isEmpty()) {
-                problems.add(notEverywhere(use, bare, known));
+            if (!undefinedOn.isEmpty()) {
+                problems.add(notEverywhere(use, undefinedOn, known));
                 return;
             }
         }
@@ -180,11 +183,10 @@ final class NameUseCheck {
                         YamlErrorCode.VAULT,
                         "`" + variable.name() + "` is encrypted with ansible-vault",
                         use.place())
-                .label("needs the value")
+                .label("used here")
                 .related(variable.span(), "encrypted here")
                 .help(
-                        "put the decrypted value into a file that only you can read, marked `!secret`,"
-                                + " and add it with `-e @FILE`");
+                        "put the decrypted value, marked `!secret`, in a file that only you can read, and pass it with `-e @FILE`");
     }
 
     private static Diagnostic tooEarly(Use use, VariablesSetByTasks.Set set) {
@@ -193,25 +195,25 @@ final class NameUseCheck {
                         "`" + use.name() + "` has no value yet",
                         use.place())
                 .label("used before it is set")
-                .related(set.place(), "it is set by this task")
+                .related(set.place(), "set by this task")
                 .help("move this task after the one that sets it");
     }
 
-    private Diagnostic notEverywhere(Use use, List<String> bare, Defined known) {
+    private Diagnostic notEverywhere(Use use, List<String> undefinedOn, Defined known) {
         Diagnostic diagnostic =
                 Diagnostic.error(
                         PlaybookErrorCode.NOT_ON_EVERY_HOST,
                         "`"
                                 + use.name()
                                 + "` is not defined for "
-                                + DiagnosticPhrases.hosts(bare.size())
+                                + DiagnosticPhrases.hosts(undefinedOn.size())
                                 + " of "
                                 + hosts.size(),
                         use.place());
         InventoryVariable one = known.variables().iterator().next();
         return diagnostic
                 .related(one.span(), "defined here for other hosts")
-                .note("without it: " + DiagnosticPhrases.list(bare))
+                .note("undefined on: " + DiagnosticPhrases.list(undefinedOn))
                 .help(
                         "define it for all of them in `group_vars`, give it a default in"
                                 + " the play's `defaults`, or skip these hosts with `when`");
@@ -222,7 +224,7 @@ final class NameUseCheck {
             return;
         }
         Map<List<Object>, Host> different = new LinkedHashMap<>();
-        Set<Diagnostic> said = new LinkedHashSet<>();
+        Set<Diagnostic> diagnostics = new LinkedHashSet<>();
         if (hosts.isEmpty()) {
             return;
         }
@@ -249,12 +251,13 @@ final class NameUseCheck {
             if (!lacks
                     && TemplatedValueEvaluator.evaluate(filled, bindings)
                             instanceof EvaluationResult.Failed(Diagnostic diagnostic)) {
-                said.add(diagnostic);
+                diagnostics.add(diagnostic);
                 wrong.add(host.name());
             }
         }
-        if (!said.isEmpty()) {
-            Diagnostic noted = said.iterator().next().note("on " + DiagnosticPhrases.list(wrong));
+        if (!diagnostics.isEmpty()) {
+            Diagnostic noted =
+                    diagnostics.iterator().next().note("on " + DiagnosticPhrases.list(wrong));
             Optional<VariableLayers> first = first(wrong);
             for (String name : filled.template().names()) {
                 Optional<VariableLayers.Definition> definition = first.flatMap(v -> v.find(name));
@@ -277,7 +280,7 @@ final class NameUseCheck {
     }
 
     /**
-     * The values that a template is filled with on a host; hosts with equal keys get equal texts.
+     * Returns the template's input values on a host. Hosts with equal keys render the same string.
      */
     private List<Object> key(TemplatedValue.Filled filled, int host) {
         List<Object> key = new ArrayList<>();

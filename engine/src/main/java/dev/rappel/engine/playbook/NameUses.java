@@ -8,20 +8,20 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The uses of names in a play's texts and expressions, with their places; and the texts that have
- * values now.
+ * Collects a play's variable references with their locations, and the templates that can be checked
+ * at load time.
  */
 final class NameUses {
     private final List<Use> uses = new ArrayList<>();
     private final List<Settled> settled = new ArrayList<>();
 
     /**
-     * One use of a name.
+     * One reference to a variable.
      *
-     * @param task how many tasks come before it in the play
-     * @param guards conditions that keep it from being used where they are false
+     * @param task the task's index in the play
+     * @param guards conditions that must be true for the reference to be evaluated
      * @param local the task's own variables
-     * @param needed whether a host must have a value for it
+     * @param needed whether the variable must be defined
      */
     record Use(
             String name,
@@ -31,14 +31,14 @@ final class NameUses {
             List<VariableLayers.Layer> local,
             boolean needed) {}
 
-    /** Something whose value must fit its type on each host where it can be told already. */
+    /** A template whose value is type-checked on each host where it is known at load time. */
     record Settled(
             TemplatedValue input,
             int task,
             List<Expression> guards,
             List<VariableLayers.Layer> local) {}
 
-    /** A place in a play from which names are used. */
+    /** The context of a reference within a play. */
     record From(int task, List<Expression> guards, List<VariableLayers.Layer> local) {
         static final From PLAY = new From(0, List.of(), List.of());
     }
@@ -60,9 +60,9 @@ final class NameUses {
     }
 
     /**
-     * A condition, which is asked only where those before it are true.
+     * Records a condition, which is evaluated only if the preceding ones are true.
      *
-     * @param guards those before it; gets this one
+     * @param guards the preceding conditions; this one is appended
      */
     void ask(
             Expression condition,
@@ -73,7 +73,7 @@ final class NameUses {
         guards.add(condition);
     }
 
-    /** An input, each of its templates at its own place. */
+    /** Records the references of each template in a value. */
     void use(TemplatedValue input, From from) {
         boolean needed = !(input instanceof TemplatedValue.Offered);
         TemplatedValueEvaluator.each(

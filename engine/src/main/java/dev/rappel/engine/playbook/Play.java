@@ -9,24 +9,23 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Tasks for some hosts, and the order in which the hosts are changed.
+ * A list of tasks, the hosts to run them on, and the rollout strategy.
  *
- * @param name what the file calls it; empty when it has no name
- * @param pattern which hosts, as written
- * @param hosts the names of the hosts that the pattern and {@code --limit} leave, in the pattern's
- *     order; empty without an inventory
- * @param names what its texts and expressions may use
- * @param become whether its tasks run as another user, unless they say otherwise
- * @param strategy in which order, how many at a time
- * @param tags of the play itself; its tasks have them too
- * @param ignoreUnreachable whether it goes on without hosts that cannot be reached when a plan is
- *     made
- * @param allowOutage whether it may interrupt services without asking their guards
- * @param ifStopped what its author tells whoever stands before a run that stopped in this play with
- *     something changed, and how to go on from there
- * @param importConditions the conditions beside {@code import_playbook}; each task has them too
- * @param tasks those that the tags select, in order
- * @param span where it stands
+ * @param name empty if the play is unnamed
+ * @param pattern the host pattern as written
+ * @param hosts the hosts selected by the pattern and {@code --limit}, in pattern order; empty
+ *     without an inventory
+ * @param names the variables available to templates and expressions
+ * @param become the default for its tasks
+ * @param strategy host order and batch size
+ * @param tags the play's tags, which its tasks inherit
+ * @param ignoreUnreachable whether to continue without hosts that are unreachable during planning
+ * @param allowOutage whether services may be interrupted without consulting their guards
+ * @param ifStopped the author's recovery advice, shown when a run stops in this play after changing
+ *     something
+ * @param importConditions the conditions on {@code import_playbook}, which each task inherits
+ * @param tasks the tasks selected by tags, in order
+ * @param span the source location
  */
 public record Play(
         Optional<String> name,
@@ -50,7 +49,7 @@ public record Play(
         tasks = List.copyOf(tasks);
     }
 
-    /** The same for fewer hosts. */
+    /** Returns a copy without the given hosts. */
     public Play without(Collection<String> some) {
         return new Play(
                 name,

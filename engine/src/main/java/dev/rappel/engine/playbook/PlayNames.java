@@ -20,11 +20,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * The names that the texts and expressions of a play may use, with their values.
+ * The variables available to a play's templates and expressions.
  *
- * <p>From the weakest to the strongest: the play's {@code defaults}, the inventory's variables, the
- * play's {@code vars}, those of {@code import_playbook}, {@code vars_files}, a task's own, what
- * tasks registered or set, those beside {@code include_tasks}, and {@code -e}.
+ * <p>In increasing precedence: the play's {@code defaults}, inventory variables, the play's {@code
+ * vars}, those of {@code import_playbook}, {@code vars_files}, task variables, values registered or
+ * set by tasks, those of {@code include_tasks}, and {@code -e}.
  */
 public final class PlayNames {
     private final NameScope scope;
@@ -57,7 +57,7 @@ public final class PlayNames {
         return scope;
     }
 
-    /** The same for a host that the play does not work on, whose own variables have names too. */
+    /** Returns a copy whose scope also includes the variables of a host outside the play. */
     public PlayNames with(Host other) {
         ScopeBuilder builder = new ScopeBuilder(secrets());
         builder.inventory(vars(other));
@@ -65,7 +65,7 @@ public final class PlayNames {
         return new PlayNames(wider, inventory, defaults, play, extra, definitions.in(wider));
     }
 
-    /** A host of the inventory, by its name. */
+    /** Looks up an inventory host by name. */
     public Optional<Host> host(String name) {
         return inventory.flatMap(i -> i.host(name));
     }
@@ -113,25 +113,25 @@ public final class PlayNames {
     }
 
     /**
-     * The values of the names on a host, for one task.
+     * Returns the variable bindings for one task on one host.
      *
-     * @param task the task's own variables, the strongest last
-     * @param seen what is known from earlier tasks and facts, and {@code item}; a name that it does
-     *     not know is {@link NameBindings.Absent} there
+     * @param task the task's own variables, highest precedence last
+     * @param seen facts, results of earlier tasks, and {@code item}; other names resolve to {@link
+     *     NameBindings.Absent}
      */
     public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen) {
         return bindings(host, task, seen, _ -> {});
     }
 
-    /** The names that the play calls secret, whoever gives them their values. */
+    /** The variables listed in the play's {@code secrets}, wherever they are defined. */
     public Set<String> secrets() {
         return definitions.secrets();
     }
 
     /**
-     * The same.
+     * Returns bindings that also report secrets.
      *
-     * @param mask is told each secret among the values that are asked for
+     * @param mask receives each secret value as it is resolved
      */
     public NameBindings bindings(
             Host host, List<VariableLayers.Layer> task, NameBindings seen, Consumer<String> mask) {

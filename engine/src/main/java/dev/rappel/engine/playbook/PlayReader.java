@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the plays of a playbook, one after the other. */
+/** Reads the plays of a playbook in order. */
 final class PlayReader {
     static final List<String> WORDS =
             List.of(
@@ -53,14 +53,14 @@ final class PlayReader {
     private final DiagnosticCollector problems;
     private final KeywordValueReader withoutVariables;
 
-    /** The names that the plays before this one set. */
+    /** Variables set by earlier plays. */
     private Optional<VariablesSetByTasks> earlier = Optional.empty();
 
     private final Map<Path, Inventory> inventories = new HashMap<>();
     private final List<Diagnostic> leftOut = new ArrayList<>();
 
     /**
-     * @param known gets what is found in the plays
+     * @param known collects the tags and variables of the plays
      */
     PlayReader(PlaybookContext request, KnownTagsAndVariables known, DiagnosticCollector problems) {
         this.request = request;
@@ -70,7 +70,7 @@ final class PlayReader {
                 new KeywordValueReader(new HostIndependentValues(List.of()), problems);
     }
 
-    /** The diagnostics of the plays of which the limit leaves no host. */
+    /** Returns diagnostics for the plays whose hosts are all excluded by {@code --limit}. */
     List<Diagnostic> leftOut() {
         return List.copyOf(leftOut);
     }
@@ -92,7 +92,7 @@ final class PlayReader {
         HostsReader.Selected selected =
                 new HostsReader(request, inventory, shared, problems)
                         .read(node, DiagnosticPhrases.begin(node));
-        // The guard comes when any of the tasks may have been done.
+        // The guard can run after any task, so its tasks are numbered last.
         List<TaskDraft> all = new ArrayList<>(draft.tasks());
         all.addAll(draft.guard());
         VariablesSetByTasks setByTasks = VariablesSetByTasks.of(all, request.modules(), problems);
@@ -152,7 +152,7 @@ final class PlayReader {
         for (int i = 0; i < draft.tasks().size(); i++) {
             TaskDraft taskDraft = draft.tasks().get(i);
             Optional<Task> task = reader.read(taskDraft, become, tags, i);
-            task.ifPresent(this::know);
+            task.ifPresent(this::collectNames);
             task.filter(Task::runOnce)
                     .ifPresent(t ->
                             taskDraft
@@ -174,7 +174,7 @@ final class PlayReader {
                         new NameUseCheck(names, definitions, setByTasks, hosts, problems)
                                 .check(nameUses));
         if (variables.lacksFile()) {
-            // The names in that file are no second mistake wherever they are used.
+            // Suppress follow-up errors for variables that the unreadable file may define.
             problems.removeIf(d -> UNKNOWN_NAMES.contains(d.code()));
         }
         noTasks(node, draft);
@@ -204,7 +204,7 @@ final class PlayReader {
                                 DiagnosticPhrases.begin(node)));
     }
 
-    /** Ansible's {@code gather_facts: true} is a task {@code facts} before all others. */
+    /** Prepends a {@code facts} task if the play has {@code gather_facts: true}. */
     private PlayDraft withFacts(PlayDraft draft) {
         Optional<YamlNode.Entry> gather = draft.node().entry("gather_facts");
         if (gather.flatMap(e -> withoutVariables.flag(e.value()))
@@ -222,19 +222,19 @@ final class PlayReader {
         return new PlayDraft(draft.node(), draft.folder(), draft.imports(), tasks, draft.guard());
     }
 
-    /** An answer that is waited for is old once it comes. */
+    /** Rejects retries: waiting would make the guard's result stale. */
     private void checkGuard(Task task) {
         if (task.retry().isPresent()) {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.STRATEGY,
-                                    "a task of `guard` is not repeated",
+                                    "a `guard` task cannot be retried",
                                     task.span())
-                            .help("take `until` away: the guard says how things are now"));
+                            .help("remove `until`: a guard checks the current state"));
         }
     }
 
-    private void know(Task task) {
+    private void collectNames(Task task) {
         known.tags().addAll(task.tags());
         task.module().arguments().stream()
                 .flatMap(a -> a.variable().stream())
@@ -313,16 +313,19 @@ final class PlayReader {
         Diagnostic unknown =
                 Diagnostic.error(
                                 PlaybookErrorCode.UNKNOWN_SECRET,
-                                "`secrets` names `" + name + "`, which is not defined",
+                                "`secrets` lists `" + name + "`, which is not defined",
                                 name.span())
-                        .note("a secret under another name would be shown openly");
+                        .note("if the name is misspelled, the real secret would not be masked");
         problems.add(
                 dev.rappel.engine.text.DidYouMean.question(name.text(), scope.names())
                         .map(unknown::help)
                         .orElse(unknown));
     }
 
-    /** Ansible ignores the user then, and the task runs as somebody else than was asked for. */
+    /**
+     * Rejects {@code become_user} without {@code become}. Ansible silently ignores it and runs the
+     * task as the wrong user.
+     */
     private void becomeUserAlone(YamlNode.Mapping play, NameScope scope) {
         Optional<YamlNode.Entry> user = play.entry("become_user");
         boolean never =
@@ -338,7 +341,7 @@ final class PlayReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.BECOME_USER_ALONE,
-                                    "`become_user` has no meaning without `become: true`",
+                                    "`become_user` has no effect without `become: true`",
                                     user.get().key().span())
                             .help("add `become: true`"));
         }

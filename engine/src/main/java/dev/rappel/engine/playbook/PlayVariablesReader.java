@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the variables that a play itself defines: {@code defaults}, {@code vars}, {@code
- * vars_files}, imports'.
+ * Reads a play's own variables: {@code defaults}, {@code vars}, {@code vars_files}, and those of
+ * enclosing imports.
  */
 final class PlayVariablesReader {
     private static final VariableOrigin DEFAULTS =
@@ -35,7 +35,7 @@ final class PlayVariablesReader {
     private boolean lacksFile;
 
     /**
-     * @param secrets the names that the play calls secret
+     * @param secrets the variables listed in the play's {@code secrets}
      */
     PlayVariablesReader(Set<String> secrets, DiagnosticCollector problems) {
         this.secrets = secrets;
@@ -46,17 +46,17 @@ final class PlayVariablesReader {
         return layers;
     }
 
-    /** Whether a file of variables could not be read, so that names are missing. */
+    /** Whether a variables file could not be read, so that some definitions are missing. */
     boolean lacksFile() {
         return lacksFile;
     }
 
-    /** The nodes of the values, by identity of the variable. */
+    /** The YAML node of each variable's value, keyed by identity. */
     Map<InventoryVariable, YamlNode> nodes() {
         return nodes;
     }
 
-    /** The entries of a mapping of variables; what is none is reported. */
+    /** Returns the entries of a variables mapping, reporting any other kind of node. */
     static List<YamlNode.Entry> entries(YamlNode node, DiagnosticCollector problems) {
         if (node instanceof YamlNode.Mapping mapping) {
             return mapping.entries();
@@ -65,12 +65,12 @@ final class PlayVariablesReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.NOT_VARIABLES,
-                                    "variables are a mapping",
+                                    "variables must be a mapping",
                                     DiagnosticPhrases.begin(node))
                             .label("this is " + DiagnosticPhrases.kind(node))
-                            .help("write `name: value`, one a line"));
+                            .help("write one `name: value` per line"));
         }
-        // Their names are meant all the same: what uses them is no second mistake.
+        // Still declare the variables, to avoid follow-up errors where they are used.
         return node instanceof YamlNode.Sequence list
                 ? list.items().stream()
                         .filter(YamlNode.Mapping.class::isInstance)
@@ -87,7 +87,7 @@ final class PlayVariablesReader {
         defaults = layer(node, DEFAULTS);
     }
 
-    /** The values that hold where nothing else defines a name. */
+    /** The values used for variables that are not defined anywhere else. */
     VariableLayers.Layer defaults() {
         return defaults;
     }
@@ -116,19 +116,19 @@ final class PlayVariablesReader {
     }
 
     /**
-     * Reads a file of variables.
+     * Reads a variables file.
      *
-     * @param extra what {@code -e} gives, which can stand in the path like the play's variables
+     * @param extra the {@code -e} variables, which the path may reference along with the play's
      */
-    void file(YamlNode node, Path folder, VariableLayers.Layer extra) {
+    void file(YamlNode node, Path directory, VariableLayers.Layer extra) {
         if (!(node instanceof YamlNode.Scalar path) || DiagnosticPhrases.isNothing(node)) {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.NOT_VARIABLES,
-                                    "`vars_files` is a list of paths",
+                                    "`vars_files` must be a list of paths",
                                     DiagnosticPhrases.begin(node))
                             .label("this is " + DiagnosticPhrases.kind(node))
-                            .help("write `- FILE.yml`, one a line"));
+                            .help("write one `- FILE.yml` per line"));
             return;
         }
         Optional<String> name = path(path, extra);
@@ -137,16 +137,14 @@ final class PlayVariablesReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                    "this `{{…}}` has no value here",
+                                    "this `{{…}}` cannot be resolved here",
                                     path.span())
-                            .note(
-                                    "in the path of a file of variables only the play's `vars` and `-e` are"
-                                            + " known")
+                            .note("a `vars_files` path can only use the play's `vars` and `-e`")
                             .help(
-                                    "what differs from host to host belongs into `group_vars/` or `host_vars/`, what differs from run to run is given with `-e @FILE`"));
+                                    "put per-host values in `group_vars/` or `host_vars/`, and pass per-run values with `-e @FILE`"));
             return;
         }
-        Optional<Path> file = PlaybookFileLoader.find(name.get(), folder, path.span(), problems);
+        Optional<Path> file = PlaybookFileLoader.find(name.get(), directory, path.span(), problems);
         lacksFile |= file.isEmpty();
         file.ifPresent(f -> {
             DiagnosticCollector found = new DiagnosticCollector();
@@ -179,7 +177,9 @@ final class PlayVariablesReader {
         return new InventoryVariable(name, secret ? new Value.Secret(value) : value, span);
     }
 
-    /** Hides what follows a name: the rest of its line, and the lines below that belong to it. */
+    /**
+     * Masks a variable's value in the source: the rest of its line and the indented lines below it.
+     */
     static void hideValue(SourceSpan name) {
         SourceText source = name.source();
         int line = name.line();

@@ -3,17 +3,17 @@ package dev.rappel.engine.playbook;
 import java.util.List;
 
 /**
- * A playbook in which everything that files alone can tell has been checked.
+ * A playbook that has passed through all static checks.
  *
- * @param name the file it was read from, as the user named it
- * @param plays in the order in which they run, those of imported playbooks in their places
+ * @param name the file name as given by the user
+ * @param plays in execution order, with imports expanded
  */
 public record Playbook(String name, List<Play> plays) {
     public Playbook {
         plays = List.copyOf(plays);
     }
 
-    /** The number of tasks in all plays, before tags select among them. */
+    /** The total number of tasks in all plays. */
     public int taskCount() {
         return plays.stream().mapToInt(p -> p.tasks().size()).sum();
     }

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The context that a playbook is read in.
+ * The inputs for reading a playbook.
  *
- * @param inventory without one, only the playbook's own variables are known, and no host is
- * @param limit which of a play's hosts take part; empty for all
- * @param extra what {@code -e} gives, the later winning
- * @param tags which tasks take part
+ * @param inventory if empty, there are no hosts and only the playbook's own variables are defined
+ * @param limit restricts each play's hosts; empty for no restriction
+ * @param extra the {@code -e} variables; later ones win
+ * @param tags selects the tasks to run
  */
 public record PlaybookContext(
         Modules modules,
@@ -27,7 +27,7 @@ public record PlaybookContext(
         extra = List.copyOf(extra);
     }
 
-    /** Nothing but the modules. */
+    /** Returns a context with no inventory, limit, extra variables or tag filter. */
     public static PlaybookContext of(Modules modules) {
         return new PlaybookContext(
                 modules, Optional.empty(), Optional.empty(), List.of(), TagSelection.ALL);

@@ -4,17 +4,16 @@ import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Plays and tasks as they stand in their files, every include opened, nothing checked yet. */
+/** Unvalidated plays and tasks, with includes expanded. */
 final class PlaybookDraft {
     private PlaybookDraft() {}
 
     /**
-     * A play.
+     * An unvalidated play.
      *
-     * @param node its mapping
-     * @param folder where its file is; relative paths count from there
-     * @param imports the {@code import_playbook} elements that led here, outermost first
-     * @param guard the tasks below {@code strategy.guard}
+     * @param folder the directory of its file, against which relative paths are resolved
+     * @param imports the enclosing {@code import_playbook} elements, outermost first
+     * @param guard the tasks under {@code strategy.guard}
      */
     record PlayDraft(
             YamlNode.Mapping node,
@@ -30,9 +29,9 @@ final class PlaybookDraft {
     }
 
     /**
-     * A task.
+     * An unvalidated task.
      *
-     * @param includes the {@code include_tasks} elements that led here, outermost first
+     * @param includes the enclosing {@code include_tasks} elements, outermost first
      */
     record TaskDraft(YamlNode.Mapping node, Path folder, List<YamlNode.Mapping> includes) {
         TaskDraft {

@@ -2,7 +2,7 @@ package dev.rappel.engine.playbook;
 
 import dev.rappel.engine.text.DiagnosticCode;
 
-/** Mistakes in playbooks. */
+/** Error codes for playbooks. */
 public enum PlaybookErrorCode implements DiagnosticCode {
     UNKNOWN_PLAY_WORD("R0301"),
     UNKNOWN_TASK_WORD("R0302"),
@@ -39,7 +39,7 @@ public enum PlaybookErrorCode implements DiagnosticCode {
     TOO_DEEP("R0335"),
     NO_INVENTORY("R0336"),
     UNUSED_EXTRA("R0337"),
-    /** A task with {@code run_once} that may run never, or more than once. */
+    /** A {@code run_once} task that may not run at all, or may run more than once. */
     NOT_ONCE("R0338"),
     /** A command that stops a unit or the host, without {@code disrupts}. */
     UNDECLARED_DISRUPTION("R0339");

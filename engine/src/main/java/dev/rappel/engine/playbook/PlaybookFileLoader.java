@@ -19,21 +19,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The files beside a playbook; each is read once, however often it is named. */
+/** Loads and caches the files that a playbook references. */
 final class PlaybookFileLoader {
     private final Map<Path, Opened> opened = new HashMap<>();
 
     /**
-     * A YAML file that was read.
+     * A loaded YAML file.
      *
-     * @param name as messages call it
-     * @param real its path without links and dots: two names of one file are one file
-     * @param folder from where its own relative paths count
-     * @param root what it holds; empty when it could not be read, which has been reported
+     * @param name the name shown in messages
+     * @param real the canonical path, which identifies the file
+     * @param folder the directory against which its relative paths are resolved
+     * @param root the content; empty if reading failed, which has been reported
      */
     record Opened(String name, Path real, Path folder, Optional<YamlNode> root) {}
 
-    /** Opens a file that the user named on the command line. */
+    /** Opens the file given on the command line. */
     Opened first(SourceText source, Path file, DiagnosticCollector problems) {
         Opened result = new Opened(source.name(), real(file), folder(file), read(source, problems));
         opened.put(result.real(), result);
@@ -46,7 +46,7 @@ final class PlaybookFileLoader {
                 : Optional.empty();
     }
 
-    /** Opens a file that another file names. */
+    /** Opens a file referenced by another file. */
     Optional<Opened> open(String path, Path from, SourceSpan place, DiagnosticCollector problems) {
         Optional<Path> file = find(path, from, place, problems);
         if (file.isEmpty()) {
@@ -65,9 +65,7 @@ final class PlaybookFileLoader {
         return Optional.of(known);
     }
 
-    /**
-     * The path of a file that a text names, relative to a folder; reports one that is not there.
-     */
+    /** Resolves a path against a directory, reporting an error if the file does not exist. */
     static Optional<Path> find(
             String path, Path from, SourceSpan place, DiagnosticCollector problems) {
         Path file;
@@ -75,7 +73,7 @@ final class PlaybookFileLoader {
             file = from.resolve(path).normalize();
         } catch (InvalidPathException e) {
             problems.add(
-                    Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "this is not a path", place)
+                    Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", place)
                             .note(e.getReason()));
             return Optional.empty();
         }
@@ -88,27 +86,29 @@ final class PlaybookFileLoader {
         if (!Path.of(path).isAbsolute()) {
             missing =
                     missing.note(
-                            "relative paths count from the folder of the file that names them");
+                            "relative paths are resolved against the directory of the file that contains them");
         }
         List<String> near = siblings(file);
         Path name = file.getFileName();
         Optional<String> question =
                 name == null ? Optional.empty() : DidYouMean.question(name.toString(), near);
         problems.add(
-                inFolderOfAnsible(path, from)
+                ansibleSearchPathHint(path, from)
                         .or(() -> question)
                         .map(missing::help)
                         .orElse(missing));
         return Optional.empty();
     }
 
-    /** Ansible looks there by itself. */
-    private static Optional<String> inFolderOfAnsible(String path, Path from) {
+    /**
+     * Suggests a match in {@code templates/} or {@code files/}, which Ansible searches implicitly.
+     */
+    private static Optional<String> ansibleSearchPathHint(String path, Path from) {
         return Stream.of("templates", "files")
                 .map(folder -> Path.of(folder, path))
                 .filter(there -> !Path.of(path).isAbsolute() && Files.exists(from.resolve(there)))
                 .findFirst()
-                .map(there -> "there is one in a folder beside it: write `" + there + "`");
+                .map(there -> "it exists in a subdirectory: write `" + there + "`");
     }
 
     private static List<String> siblings(Path file) {

@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads a playbook with all that it imports and includes, and checks everything that files alone
- * can tell: words, files, modules and their arguments, names and their types, hosts, circles.
+ * Reads a playbook with its imports and includes, and runs all static checks: keywords, files,
+ * modules and arguments, variables and types, hosts, and cycles.
  */
 public final class PlaybookReader {
     private final PlaybookContext request;
     private final DiagnosticCollector problems;
 
     /**
-     * @param problems gets everything that is wrong, in any of the files
+     * @param problems collects the diagnostics for all files
      */
     public PlaybookReader(PlaybookContext request, DiagnosticCollector problems) {
         this.request = request;
@@ -32,17 +32,17 @@ public final class PlaybookReader {
     }
 
     /**
-     * Reads a file. A playbook with errors is given too, as far as it could be read; ask {@link
-     * DiagnosticCollector#hasErrors} before acting on it.
+     * Reads a file. A playbook with errors is still returned, as far as it could be read; check
+     * {@link DiagnosticCollector#hasErrors} before using it.
      */
     public Optional<Playbook> read(Path file) {
         return new SourceTextReader().read(file, problems).map(source -> read(source, file));
     }
 
     /**
-     * Reads a text.
+     * Reads a playbook from source text.
      *
-     * @param file where it stands, or would stand: relative paths count from its folder
+     * @param file its real or nominal path; relative paths are resolved against its directory
      */
     public Playbook read(SourceText source, Path file) {
         PlaybookFileLoader files = new PlaybookFileLoader();
@@ -70,8 +70,8 @@ public final class PlaybookReader {
     }
 
     /**
-     * A variable that nobody knows may be meant for another playbook, but one that is nearly
-     * another's name is a slip, and what was meant keeps its old value.
+     * Warns about likely typos in {@code -e}, which would leave the intended variable unchanged.
+     * Other unused variables are accepted because they may be meant for another playbook.
      */
     private void checkExtra(Set<String> known) {
         for (InventoryVariable variable : request.extra()) {
@@ -84,16 +84,14 @@ public final class PlaybookReader {
                                 problems.add(
                                         Diagnostic.warning(
                                                         PlaybookErrorCode.UNUSED_EXTRA,
-                                                        "nothing uses the variable `"
-                                                                + variable.name()
-                                                                + "`",
+                                                        "unused variable `" + variable.name() + "`",
                                                         variable.span())
                                                 .help(guess)));
             }
         }
     }
 
-    /** A tag that no task has selects nothing, which is hardly ever meant. */
+    /** Warns about tags that match no task, which is rarely intended. */
     private void checkTags(Set<String> known) {
         Set<String> asked = new LinkedHashSet<>(request.tags().only());
         asked.addAll(request.tags().skip());
@@ -114,9 +112,9 @@ public final class PlaybookReader {
                                 .map(unknown::help)
                                 .orElse(
                                         known.isEmpty()
-                                                ? unknown.note("no task has any")
+                                                ? unknown.note("the playbook has no tags")
                                                 : unknown.note(
-                                                        "there are "
+                                                        "available tags: "
                                                                 + DiagnosticPhrases.list(known))));
             }
         }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The JSON Schema of playbooks, by which editors complete words and mark mistakes. It is looser
- * than {@link PlaybookReader}: a template may stand for any value, and only a reader can tell its
- * type.
+ * Generates the JSON Schema that editors use for playbook completion and validation. It is looser
+ * than {@link PlaybookReader}, because any value may be a template whose type a schema cannot
+ * check.
  */
 public final class PlaybookSchema {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -25,14 +25,14 @@ public final class PlaybookSchema {
     private static final List<String> MAPPING = List.of("object", "null");
     private static final List<String> TEXTS = List.of("array", "string", "number");
 
-    /** A keyword's types in JSON, none for any, and its meaning. */
+    /** A keyword's JSON types (empty for any) and description. */
     record Keyword(List<String> types, String meaning) {}
 
-    private static final Keyword BECOME = new Keyword(FLAG, "Work as another user, by sudo.");
+    private static final Keyword BECOME = new Keyword(FLAG, "Run as another user, using sudo.");
     private static final Keyword BECOME_USER =
-            new Keyword(TEXT, "The user to become; root without it.");
+            new Keyword(TEXT, "The user to become. Defaults to root.");
     private static final Keyword TAGS =
-            new Keyword(TEXTS, "Words by which --tags and --skip-tags choose tasks.");
+            new Keyword(TEXTS, "Tags for selecting tasks with --tags and --skip-tags.");
 
     static final Map<String, Keyword> PLAY =
             Map.ofEntries(
@@ -44,24 +44,19 @@ public final class PlaybookSchema {
                     Map.entry(
                             "vars",
                             new Keyword(MAPPING, "Variables that override the inventory's.")),
-                    Map.entry("vars_files", new Keyword(TEXTS, "Files with more variables.")),
+                    Map.entry("vars_files", new Keyword(TEXTS, "Files to load variables from.")),
                     Map.entry("become", BECOME),
                     Map.entry("become_user", BECOME_USER),
-                    Map.entry(
-                            "strategy",
-                            new Keyword(MAPPING, "The order of hosts, and how many at a time.")),
-                    Map.entry("serial", new Keyword(ANYTHING, "How many hosts at a time.")),
-                    Map.entry("gather_facts", new Keyword(FLAG, "Begin with the task `facts`.")),
-                    Map.entry(
-                            "ignore_unreachable",
-                            new Keyword(FLAG, "Leave out hosts that cannot be reached.")),
+                    Map.entry("strategy", new Keyword(MAPPING, "Host order and batch size.")),
+                    Map.entry("serial", new Keyword(ANYTHING, "The number of hosts per batch.")),
+                    Map.entry("gather_facts", new Keyword(FLAG, "Run the `facts` task first.")),
+                    Map.entry("ignore_unreachable", new Keyword(FLAG, "Skip unreachable hosts.")),
                     Map.entry(
                             "allow_outage",
-                            new Keyword(FLAG, "Interrupt services without asking their guards.")),
+                            new Keyword(
+                                    FLAG, "Interrupt services without consulting their guards.")),
                     Map.entry("tags", TAGS),
-                    Map.entry(
-                            "secrets",
-                            new Keyword(TEXTS, "Variables that are masked wherever they show.")),
+                    Map.entry("secrets", new Keyword(TEXTS, "Variables to mask in all output.")),
                     Map.entry(
                             "if_stopped",
                             new Keyword(TEXT, "Advice for an operator whose run stopped here.")),
@@ -76,37 +71,43 @@ public final class PlaybookSchema {
                             "when",
                             new Keyword(
                                     List.of("string", "boolean", "array"),
-                                    "A condition, or several that all must hold.")),
-                    Map.entry("register", new Keyword(TEXT, "The variable that gets the result.")),
+                                    "A condition, or a list of conditions that must all be true.")),
+                    Map.entry(
+                            "register", new Keyword(TEXT, "The variable to store the result in.")),
                     Map.entry(
                             "until",
                             new Keyword(
                                     List.of("string", "boolean", "array"),
-                                    "Repeat the task until this holds.")),
-                    Map.entry("retries", new Keyword(NUMBER, "How often to repeat it at most.")),
+                                    "Retry the task until this condition is true.")),
+                    Map.entry("retries", new Keyword(NUMBER, "The maximum number of retries.")),
                     Map.entry("delay", new Keyword(NUMBER, "The time between two attempts.")),
                     Map.entry(
                             "loop",
                             new Keyword(
                                     List.of("array", "string"),
-                                    "Do the task for each element, as `item`.")),
+                                    "Run the task once for each element, available as `item`.")),
                     Map.entry(
-                            "run_once", new Keyword(FLAG, "On the first host of the play alone.")),
-                    Map.entry("delegate_to", new Keyword(TEXT, "The host to work on instead.")),
+                            "run_once",
+                            new Keyword(FLAG, "Run only on the first host of the play.")),
+                    Map.entry(
+                            "delegate_to",
+                            new Keyword(TEXT, "The host to run the task on instead.")),
                     Map.entry("become", BECOME),
                     Map.entry("become_user", BECOME_USER),
                     Map.entry("vars", new Keyword(MAPPING, "Variables of this task.")),
                     Map.entry("tags", TAGS),
                     Map.entry(
                             "include_tasks",
-                            new Keyword(TEXT, "A file with tasks, chosen once by `when`.")),
+                            new Keyword(TEXT, "A task file to include; `when` is evaluated once.")),
                     Map.entry(
                             "import_tasks",
-                            new Keyword(TEXT, "A file with tasks, each asked by `when`.")));
+                            new Keyword(
+                                    TEXT,
+                                    "A task file to import; `when` is evaluated for each task.")));
 
     private PlaybookSchema() {}
 
-    /** The schema, with the arguments of these modules. */
+    /** Returns the schema, including the arguments of the given modules. */
     public static ObjectNode of(Modules modules) {
         ObjectNode schema = JSON.objectNode();
         schema.put("$schema", "http://json-schema.org/draft-07/schema#");
@@ -121,7 +122,7 @@ public final class PlaybookSchema {
         imports.putObject("properties")
                 .putObject("import_playbook")
                 .put("type", "string")
-                .put("description", "Another playbook, whose plays stand here.");
+                .put("description", "A playbook whose plays are inserted here.");
         ObjectNode play = words(PlayReader.WORDS, PLAY);
         play.putArray("required").add("hosts");
         ((ObjectNode) play.at("/properties/tasks"))
@@ -154,7 +155,10 @@ public final class PlaybookSchema {
         return node.put("additionalProperties", false);
     }
 
-    /** Ansible's names are taken and not offered, so they are patterns. */
+    /**
+     * Ansible's aliases are declared as patterns, so that editors accept them without suggesting
+     * them.
+     */
     private static ObjectNode module(ModuleSpec<?> module) {
         ObjectNode node = JSON.objectNode().put("description", module.doc());
         ArrayNode forms = node.putArray("anyOf");
@@ -200,7 +204,7 @@ public final class PlaybookSchema {
             case ValueType.Simple.BOOL -> types(node, FLAG);
             case ValueType.Simple.NOTHING, ValueType.Simple.ANY -> node;
             case ValueType.Simple _ -> types(node, TEXT);
-            // One element may stand for a list of one.
+            // A single element is accepted in place of a list.
             case ValueType.Items _ -> types(node, List.of("array", "string", "number", "boolean"));
             case ValueType.Table _, ValueType.Fields _ -> types(node, List.of("object", "string"));
             case ValueType.Secret(ValueType of) -> value(of);

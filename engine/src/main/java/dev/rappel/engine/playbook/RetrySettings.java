@@ -5,17 +5,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A task that is repeated until something is so.
+ * The {@code until}, {@code retries} and {@code delay} of a task.
  *
- * @param until conditions over the task's own result and everything else; all must be true
- * @param retries how often it is tried again after the first time
- * @param delay the pause between two tries
+ * @param until conditions that must all be true; they may use the task's own result
+ * @param retries the maximum number of attempts after the first
+ * @param delay the pause between attempts
  */
 public record RetrySettings(List<Expression> until, int retries, Duration delay) {
-    /** Ansible's. */
+    /** Ansible's default. */
     static final int RETRIES = 3;
 
-    /** Ansible's. */
+    /** Ansible's default. */
     static final Duration DELAY = Duration.ofSeconds(5);
 
     public RetrySettings {

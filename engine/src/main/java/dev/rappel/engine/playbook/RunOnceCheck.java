@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Warns of {@code run_once} where it does not mean "once". As in Ansible, the first host of each
- * batch does the task and is the only one whose {@code when} is asked: such a task may run nowhere,
- * or as often as there are batches.
+ * Warns when {@code run_once} does not mean exactly once. As in Ansible, the task runs on the first
+ * host of each batch and {@code when} is evaluated only for that host, so it may run never or once
+ * per batch.
  */
 final class RunOnceCheck {
     private enum Answer {
@@ -33,7 +33,7 @@ final class RunOnceCheck {
     private final DiagnosticCollector problems;
 
     /**
-     * @param hosts those of the play; empty without an inventory
+     * @param hosts the play's hosts; empty without an inventory
      */
     RunOnceCheck(
             PlayNames names,
@@ -49,7 +49,7 @@ final class RunOnceCheck {
     }
 
     /**
-     * @param runOnce where the task says {@code run_once}
+     * @param runOnce the location of the {@code run_once} keyword
      */
     void check(Task task, SourceSpan runOnce) {
         Map<Host, Answer> answers = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ final class RunOnceCheck {
         if (strategy.rolls()) {
             oncePerBatch(answers, runOnce);
         } else if (strategy.partition().isEmpty() && !task.when().isEmpty()) {
-            onlyFirstAsked(task, answers, runOnce);
+            checkFirstHostCondition(task, answers, runOnce);
         }
     }
 
@@ -76,47 +76,46 @@ final class RunOnceCheck {
     }
 
     private void oncePerBatch(Map<Host, Answer> answers, SourceSpan runOnce) {
-        long willing = answers.values().stream().filter(a -> a != Answer.NO).count();
+        long eligible = answers.values().stream().filter(a -> a != Answer.NO).count();
         int batches = batches();
-        if (batches > 1 && willing > 1) {
+        if (batches > 1 && eligible > 1) {
             problems.add(
                     Diagnostic.warning(
                                     PlaybookErrorCode.NOT_ONCE,
-                                    "`run_once` below `serial` means once for each batch",
+                                    "with `serial`, `run_once` runs the task once per batch",
                                     runOnce)
                             .label("up to " + batches + " times here")
                             .help(
-                                    "for once in all, put the task into a play of its own before or after"
-                                            + " this one"));
+                                    "to run it exactly once, move the task to a separate play before or after this one"));
         }
     }
 
     private int batches() {
         int number = 0;
-        int gone = 0;
-        while (gone < hosts.size()) {
-            gone += strategy.next(number, hosts.size(), hosts.size() - gone);
+        int batched = 0;
+        while (batched < hosts.size()) {
+            batched += strategy.next(number, hosts.size(), hosts.size() - batched);
             number++;
         }
         return number;
     }
 
-    private void onlyFirstAsked(Task task, Map<Host, Answer> answers, SourceSpan runOnce) {
-        // Files of tasks that are not for a host leave it out before the first one is looked for.
-        List<Host> able = hosts.stream().filter(host -> isIncluded(task, host)).toList();
-        if (able.size() < 2) {
+    private void checkFirstHostCondition(Task task, Map<Host, Answer> answers, SourceSpan runOnce) {
+        // Hosts excluded by a conditional include do not count when choosing the first host.
+        List<Host> included = hosts.stream().filter(host -> isIncluded(task, host)).toList();
+        if (included.size() < 2) {
             return;
         }
-        Host first = able.getFirst();
+        Host first = included.getFirst();
         List<String> others =
-                able.stream()
+                included.stream()
                         .filter(host -> answers.get(host) == Answer.YES)
                         .map(Host::name)
                         .toList();
         Diagnostic warning =
                 Diagnostic.warning(
                         PlaybookErrorCode.NOT_ONCE,
-                        "`run_once` asks only the first host for `when`",
+                        "`run_once` evaluates `when` only on the first host",
                         runOnce);
         if (answers.get(first) == Answer.NO && !others.isEmpty()) {
             problems.add(
@@ -125,7 +124,7 @@ final class RunOnceCheck {
                                     task.when().getFirst().span(),
                                     "false on `" + first.name() + "`, the first host")
                             .note("it is true on " + DiagnosticPhrases.list(others))
-                            .help("leave `run_once` out: `when` selects the host already"));
+                            .help("remove `run_once`: `when` already selects the host"));
         } else if (answers.get(first) == Answer.LATER) {
             differing(task)
                     .ifPresent(name ->
@@ -133,13 +132,11 @@ final class RunOnceCheck {
                                     warning.note(
                                                     "`"
                                                             + name
-                                                            + "` is registered on each host and may"
-                                                            + " differ; that of `"
+                                                            + "` is registered per host and may differ; only the value on `"
                                                             + first.name()
-                                                            + "` decides")
+                                                            + "` is used")
                                             .help(
-                                                    "leave `run_once` out if each host is to decide for"
-                                                            + " itself")));
+                                                    "remove `run_once` to evaluate the condition on each host")));
         }
     }
 
@@ -159,7 +156,7 @@ final class RunOnceCheck {
                 });
     }
 
-    /** A name in the condition whose value each host has for itself. */
+    /** Returns a variable in the condition that is registered per host. */
     private Optional<String> differing(Task task) {
         List<String> used = new ArrayList<>();
         task.when().forEach(condition -> used.addAll(condition.names()));

@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adds up the variables of all hosts of a play to one scope. A name that is defined with values of
- * several types has the type that holds them all.
+ * Merges the variables of a play's hosts into one scope. A variable with values of several types
+ * gets their common supertype.
  */
 final class ScopeBuilder {
     private final Set<String> secrets;
 
-    /** Names with a secret value in some place, even one that is hidden by another. */
+    /** Variables with a secret value in any layer, even an overridden one. */
     private final Set<String> hidden = new HashSet<>();
 
     private final Map<String, ValueType> types = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class ScopeBuilder {
         this.secrets = secrets;
     }
 
-    /** A host's variables; layers that hosts share are looked at once. */
+    /** Adds a host's variables. Layers shared between hosts are processed once. */
     void inventory(VariableLayers vars) {
         vars.layers()
                 .forEach(layer -> {
@@ -58,7 +58,7 @@ final class ScopeBuilder {
         }
     }
 
-    /** A layer that hides what was there before, on every host. */
+    /** Adds a layer that overrides earlier definitions on every host. */
     void layer(VariableLayers.Layer layer) {
         layer.variables()
                 .values()
@@ -79,9 +79,9 @@ final class ScopeBuilder {
     }
 
     /**
-     * The variables of {@code -e}, the last layer. A text for a name that is a number or a truth
-     * elsewhere is taken as one, because a command line has no other way to write it; and whoever
-     * gives a secret another value means a secret too.
+     * Adds the {@code -e} variables as the last layer. Because the command line only has strings, a
+     * value is converted if the variable is a number or boolean elsewhere. Overriding a secret
+     * yields a secret.
      */
     VariableLayers.Layer extra(VariableLayers.Layer given, DiagnosticCollector problems) {
         List<InventoryVariable> variables = new ArrayList<>();
@@ -120,7 +120,7 @@ final class ScopeBuilder {
                                             + "` a value that is not "
                                             + TypeNames.name(known),
                                     variable.span())
-                            .note("where it is defined, it is " + TypeNames.name(known));
+                            .note("it is defined as " + TypeNames.name(known));
             SourceSpan place = places.get(variable.name());
             problems.add(place == null ? wrong : wrong.related(place, "defined here"));
             return variable;

@@ -7,17 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The order in which a play goes through its hosts, and how many it changes at a time.
+ * A play's host order and batching.
  *
- * @param serial the sizes of the batches, one after the other, the last one repeated; empty: all
- *     hosts at once
- * @param order hosts with smaller values go first; evaluated anew after every batch
- * @param last hosts for which this is true go after all others; evaluated anew after every batch
- * @param partition the variable by whose value hosts are divided; each part rolls by itself
- * @param parallel how many parts roll at the same time
- * @param soak how long a batch must stay well before the next one begins
- * @param confirm whether a person is asked between batches
- * @param guard tasks that only read and must pass right before each interruption of a host
+ * @param serial successive batch sizes, of which the last repeats; empty for all hosts at once
+ * @param order sort key, ascending; re-evaluated after every batch
+ * @param last hosts for which this is true go last; re-evaluated after every batch
+ * @param partition the variable that splits hosts into independently rolled partitions
+ * @param parallel how many partitions roll concurrently
+ * @param soak how long a batch must stay healthy before the next one starts
+ * @param confirm whether to prompt between batches
+ * @param guard read-only tasks that must pass immediately before each disruption of a host
  */
 public record Strategy(
         List<Batch> serial,
@@ -49,7 +48,7 @@ public record Strategy(
         return new Strategy(serial, order, last, partition, parallel, soak, confirm, tasks);
     }
 
-    /** Whether hosts go one batch after the other. */
+    /** Whether hosts are processed in batches. */
     public boolean rolls() {
         return !serial.isEmpty();
     }
@@ -72,11 +71,11 @@ public record Strategy(
     }
 
     /**
-     * The size of the next batch.
+     * Returns the size of the next batch.
      *
-     * @param number the batch's number, from 0
-     * @param all how many hosts the play, or this part of it, has in all
-     * @param left how many of them have not gone yet
+     * @param number the zero-based batch index
+     * @param all the number of hosts in the play or partition
+     * @param left the number of hosts not yet processed
      */
     public int next(int number, int all, int left) {
         return serial.isEmpty()
@@ -96,7 +95,7 @@ public record Strategy(
             }
         }
 
-        /** Rounded down, as Ansible does. */
+        /** A percentage of the hosts, rounded down as in Ansible. */
         record Percent(int percent) implements Batch {
             @Override
             public int of(int all) {

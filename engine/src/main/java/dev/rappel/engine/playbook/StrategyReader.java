@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what stands below {@code strategy}. */
+/** Reads a play's {@code strategy}. */
 final class StrategyReader {
     static final List<String> WORDS =
             List.of("serial", "order", "last", "partition", "parallel", "soak", "confirm", "guard");
 
-    private static final int MOST = 1_000_000;
+    private static final int MAX_COUNT = 1_000_000;
 
     private final NameScope scope;
     private final NameUses nameUses;
@@ -38,12 +38,13 @@ final class StrategyReader {
         this.inputs = new TemplatedValueReader(scope, problems);
     }
 
-    /** Reads how a play goes through its hosts. */
     Strategy read(YamlNode.Mapping play) {
         return strategy(play).map(this::read).orElse(Strategy.ALL_AT_ONCE);
     }
 
-    /** The node below {@code strategy}, with Ansible's {@code serial} on the play itself. */
+    /**
+     * Returns the {@code strategy} node, merged with an Ansible-style {@code serial} on the play.
+     */
     private Optional<YamlNode> strategy(YamlNode.Mapping play) {
         Optional<YamlNode> strategy = play.entry("strategy").map(YamlNode.Entry::value);
         Optional<YamlNode.Entry> serial = play.entry("serial");
@@ -64,8 +65,8 @@ final class StrategyReader {
                                     PlaybookErrorCode.STRATEGY,
                                     "this play has `serial` twice",
                                     serial.get().key().span())
-                            .related(twice.get().key().span(), "the other one")
-                            .help("take one of them away"));
+                            .related(twice.get().key().span(), "also set here")
+                            .help("remove one of them"));
             return strategy;
         }
         List<YamlNode.Entry> entries = new ArrayList<>(below.entries());
@@ -78,11 +79,11 @@ final class StrategyReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.STRATEGY,
-                                    "a strategy is a mapping",
+                                    "`strategy` must be a mapping",
                                     DiagnosticPhrases.begin(node))
                             .label("this is " + DiagnosticPhrases.kind(node))
                             .note(
-                                    "Ansible's strategy plugins (`linear`, `free`, …) have no meaning here")
+                                    "Ansible's strategy plugins (`linear`, `free`, …) are not supported")
                             .help(
                                     "write `strategy: {serial: 1}`, or leave it out for all hosts at once"));
             return Strategy.ALL_AT_ONCE;
@@ -101,11 +102,11 @@ final class StrategyReader {
                 case "order" -> order = expression(value, ValueType.Simple.ANY);
                 case "last" -> last = expression(value, ValueType.Simple.BOOL);
                 case "partition" -> partition = partition(value);
-                case "parallel" -> parallel = words.whole(value, 1, MOST).orElse(1);
+                case "parallel" -> parallel = words.whole(value, 1, MAX_COUNT).orElse(1);
                 case "soak" -> soak = words.duration(value).orElse(Duration.ZERO);
                 case "confirm" -> confirm = words.flag(value).orElse(false);
                 case "guard" -> {
-                    // Its tasks are read like the play's own.
+                    // Guard tasks are read together with the play's tasks.
                 }
                 default ->
                         words.unknown(
@@ -121,7 +122,7 @@ final class StrategyReader {
                 "partition",
                 "it sets how many partitions roll at the same time");
         for (String word : List.of("order", "last", "soak", "confirm")) {
-            needs(mapping, word, "serial", "without it all hosts go at once");
+            needs(mapping, word, "serial", "without it, all hosts run at once");
         }
         return new Strategy(serial, order, last, partition, parallel, soak, confirm, List.of());
     }
@@ -135,7 +136,7 @@ final class StrategyReader {
                                                 PlaybookErrorCode.STRATEGY,
                                                 "`"
                                                         + word
-                                                        + "` has no meaning without `"
+                                                        + "` has no effect without `"
                                                         + other
                                                         + "`",
                                                 entry.key().span())
@@ -168,20 +169,23 @@ final class StrategyReader {
                 problems.add(
                         Diagnostic.error(
                                 PlaybookErrorCode.OUT_OF_RANGE,
-                                "a share of the hosts is from 1% to 100%",
+                                "a percentage of hosts must be between 1% and 100%",
                                 scalar.span()));
                 return Optional.empty();
             }
             return Optional.of(new Batch.Percent(percent));
         }
-        var count = words.whole(node, 1, MOST);
+        var count = words.whole(node, 1, MAX_COUNT);
         return count.isPresent()
                 ? Optional.of(new Batch.Count(count.getAsInt()))
                 : Optional.empty();
     }
 
-    /** All hosts would be one part, and go down together, if this were found out in the run. */
-    private static boolean divides(ValueType type) {
+    /**
+     * Only scalars can partition hosts. Checked at load time because at run time all hosts would
+     * fall into one partition and go down together.
+     */
+    private static boolean isPartitionKey(ValueType type) {
         return !(TypeInference.open(type) instanceof ValueType.Fields
                 || TypeInference.open(type) instanceof ValueType.Items
                 || TypeInference.open(type) instanceof ValueType.Table);
@@ -192,7 +196,7 @@ final class StrategyReader {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        // Through the expression compiler, so that an unknown name gets its did-you-mean.
+        // Use the expression compiler so that an unknown name gets a suggestion.
         Optional<Expression> variable =
                 node instanceof YamlNode.Scalar scalar
                         ? Expression.compile(scalar, scope, ValueType.Simple.ANY, problems)
@@ -201,27 +205,26 @@ final class StrategyReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.STRATEGY,
-                                    "`partition` is the name of one variable",
+                                    "`partition` must be a variable name",
                                     node.span())
-                            .help("put the expression into a variable and name that"));
+                            .help("assign the expression to a variable and use its name"));
             return Optional.empty();
         }
         Optional<NameScope.Declared> declared = scope.find(name.get());
-        if (variable.isPresent() && declared.filter(d -> divides(d.type())).isEmpty()) {
+        if (variable.isPresent() && declared.filter(d -> isPartitionKey(d.type())).isEmpty()) {
             Diagnostic wrong =
                     Diagnostic.error(
                                     PlaybookErrorCode.STRATEGY,
-                                    "`partition` needs a text that is the same on all hosts of a"
-                                            + " part, and `"
+                                    "`partition` needs a string shared by all hosts of a partition, but `"
                                             + name.get()
                                             + "` is "
                                             + TypeNames.name(declared.get().type()),
                                     node.span())
-                            .help("name another variable, which the inventory sets");
+                            .help("use another inventory variable");
             problems.add(
                     declared.get()
                             .place()
-                            .map(place -> wrong.related(place, "it gets its value here"))
+                            .map(place -> wrong.related(place, "defined here"))
                             .orElse(wrong));
             return Optional.empty();
         }

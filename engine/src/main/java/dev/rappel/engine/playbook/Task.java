@@ -13,23 +13,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One use of a module.
+ * One invocation of a module.
  *
- * @param name what the file calls it, perhaps with names in it
- * @param module what is used
- * @param arguments what it is given, by the names of the module's arguments, each at most once and
- *     all required ones present
- * @param includes those on the way to it that are for some hosts only, outermost first
- * @param when conditions that must all be true besides
- * @param register the name under which later tasks find its result
- * @param retry whether it is repeated
- * @param loop a list; the task is done once for each element
- * @param runOnce only on the first host of its play or batch
- * @param delegateTo the host on which it is done in place of the host it is done for
- * @param become whose rights it runs with, the play's included
- * @param vars its own variables and those of its includes, the strongest last
- * @param tags its own, its includes' and its play's
- * @param span where its module's name stands
+ * @param name the title, which may be a template
+ * @param arguments values by argument name, including all required ones
+ * @param includes the enclosing conditional includes, outermost first
+ * @param when further conditions, which must all be true
+ * @param register the variable that stores the result
+ * @param retry the retry settings, if the task has {@code until}
+ * @param loop a list; the task runs once per element
+ * @param runOnce whether to run only on the first host of the play or batch
+ * @param delegateTo the host to run on instead of the current host
+ * @param become the effective settings, including those inherited from the play
+ * @param vars its own variables and those of its includes, highest precedence last
+ * @param tags its own tags and those of its includes and play
+ * @param span the location of the module name
  */
 public record Task(
         Optional<TemplatedValue> name,
@@ -55,13 +53,15 @@ public record Task(
         tags = Set.copyOf(tags);
     }
 
-    /** Few tasks stand at one place; what a record has by itself goes through all that it holds. */
+    /**
+     * Hashes only the location, which is nearly unique; the default would traverse every component.
+     */
     @Override
     public int hashCode() {
         return span.hashCode();
     }
 
-    /** The conditions that must all be true, the includes' first. */
+    /** Returns all conditions, starting with those of the includes. */
     public List<Expression> conditions() {
         return Stream.concat(includes.stream().flatMap(i -> i.when().stream()), when.stream())
                 .toList();

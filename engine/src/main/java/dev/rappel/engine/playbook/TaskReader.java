@@ -44,7 +44,7 @@ final class TaskReader {
                     "include_tasks",
                     "import_tasks");
 
-    private static final int MOST_RETRIES = 1_000_000;
+    private static final int MAX_RETRIES = 1_000_000;
 
     private final Modules modules;
     private final List<YamlNode> importConditions;
@@ -57,8 +57,7 @@ final class TaskReader {
     private final KeywordValueReader words;
 
     /**
-     * @param importConditions the conditions beside {@code import_playbook}, which hold for each
-     *     task
+     * @param importConditions the conditions on {@code import_playbook}, which apply to every task
      */
     TaskReader(
             Modules modules,
@@ -80,9 +79,9 @@ final class TaskReader {
         this.words = words;
     }
 
-    /** The conditions beside {@code import_playbook} that need no task's variables. */
+    /** Returns the conditions on {@code import_playbook} that do not depend on task variables. */
     List<Expression> importConditions() {
-        // Mistakes are reported where each task reads them.
+        // Errors are reported when each task reads the conditions.
         TemplatedValueReader inputs =
                 new TemplatedValueReader(playScope, new DiagnosticCollector());
         return importConditions.stream()
@@ -91,14 +90,15 @@ final class TaskReader {
                 .toList();
     }
 
-    /** The settings that includes and the play give to a task. */
+    /** The settings that a task inherits from its includes and play. */
     private record Around(BecomeSettings become, Set<String> tags, List<YamlNode> when) {}
 
     /**
-     * @param play what the play says for all of its tasks
-     * @param number how many tasks come before this one
-     * @return the task; empty where it has no module, or more than one, which has been reported
-     *     like all else that is wrong with it
+     * Reads a task and reports all its problems.
+     *
+     * @param play the play's defaults
+     * @param number the task's index in the play
+     * @return empty unless the task has exactly one module
      */
     Optional<Task> read(TaskDraft draft, BecomeSettings play, Set<String> playTags, int number) {
         Given given = given(draft.node());
@@ -129,14 +129,14 @@ final class TaskReader {
         return task;
     }
 
-    /** A module that a task names, and where. */
+    /** A module and the task entry that invokes it. */
     private record Named(ModuleSpec<?> spec, YamlNode.Entry entry) {}
 
     /**
-     * The entries of a task that are no keyword of tasks.
+     * The entries of a task other than task keywords.
      *
-     * @param beside those that hold arguments of the module
-     * @param unknown what could be the name of a module that there is not
+     * @param beside entries that hold module arguments
+     * @param unknown entries that may be unknown modules
      */
     private record Given(
             List<Named> modules, List<YamlNode.Entry> beside, List<YamlNode.Entry> unknown) {
@@ -156,15 +156,15 @@ final class TaskReader {
             Optional<TemplatedValue> delegate,
             Optional<RetrySettings> retry) {}
 
-    /** Checks all parts, also those of a task whose module is not known. */
+    /** Validates all parts of a task, even if its module is unknown. */
     private Parts parts(
             TaskDraft draft, Given given, BecomeSettings play, Set<String> playTags, int number) {
         YamlNode.Mapping node = draft.node();
         Around around = around(draft, play, playTags);
         becomeUserAlone(draft, play);
-        List<YamlNode.Mapping> way = new ArrayList<>(draft.includes());
-        way.add(node);
-        TaskVariablesReader.Found found = localNames.on(way, number);
+        List<YamlNode.Mapping> ancestors = new ArrayList<>(draft.includes());
+        ancestors.add(node);
+        TaskVariablesReader.Found found = localNames.on(ancestors, number);
         List<VariableLayers.Layer> layers = found.layers();
         List<NameScope.Declared> local = new ArrayList<>(found.names());
         NameScope scope = localNames.scope(local);
@@ -175,11 +175,11 @@ final class TaskReader {
         }
         NameScope inner = localNames.scope(local);
         TemplatedValueReader inputs = new TemplatedValueReader(inner, problems);
-        List<ConditionalInclude> asked = includes.read(draft.includes(), number);
+        List<ConditionalInclude> conditionalIncludes = includes.read(draft.includes(), number);
         List<Expression> when = new ArrayList<>();
         around.when().forEach(w -> inputs.conditions(w).ifPresent(when::addAll));
         List<Expression> guards = new ArrayList<>();
-        asked.forEach(i -> guards.addAll(i.when()));
+        conditionalIncludes.forEach(i -> guards.addAll(i.when()));
         when.forEach(condition -> nameUses.ask(condition, number, guards, layers));
         NameUses.From from = new NameUses.From(number, guards, layers);
         loop.ifPresent(l -> nameUses.use(l, from));
@@ -198,20 +198,24 @@ final class TaskReader {
                 node.entry("delegate_to").flatMap(e -> delegate(e.value(), inputs));
         delegate.ifPresent(i -> nameUses.use(i, from));
         around.become().user().ifPresent(i -> nameUses.use(i, from));
-        // Its own result is there when `until` is asked.
+        // `until` can use the task's own result.
         TemplatedValueReader after =
                 new TemplatedValueReader(localNames.scope(ownResult(node, given, local)), problems);
         Optional<RetrySettings> retry =
                 retry(node, after, new NameUses.From(number + 1, guards, layers));
-        return new Parts(around, layers, loop, asked, when, arguments, name, delegate, retry);
+        return new Parts(
+                around, layers, loop, conditionalIncludes, when, arguments, name, delegate, retry);
     }
 
-    /** Asked after each turn of a loop, {@code until} sees the result of that turn alone. */
+    /**
+     * In a loop, {@code until} is evaluated after each iteration and sees only that iteration's
+     * result.
+     */
     private List<NameScope.Declared> ownResult(
             YamlNode.Mapping node, Given given, List<NameScope.Declared> local) {
         List<NameScope.Declared> names = new ArrayList<>(local);
         if (loops(node)) {
-            ValueType turn =
+            ValueType iterationResult =
                     given.module()
                             .<ValueType>map(m -> m.spec().resultType())
                             .orElse(ValueType.Simple.ANY);
@@ -220,19 +224,26 @@ final class TaskReader {
                     .map(e -> (YamlNode.Scalar) e.value())
                     .ifPresent(n ->
                             names.add(
-                                    new NameScope.Declared(n.text(), turn, Optional.of(n.span()))));
+                                    new NameScope.Declared(
+                                            n.text(), iterationResult, Optional.of(n.span()))));
         }
         return names;
     }
 
-    /** Ansible's {@code with_items} gives an {@code item} too; only the word itself is wrong. */
+    /**
+     * Whether the task loops. Unsupported {@code with_*} keywords count, to avoid follow-up errors
+     * about {@code item}.
+     */
     static boolean loops(YamlNode.Mapping task) {
         return task.entries().stream()
                 .map(e -> e.key().text())
                 .anyMatch(w -> w.equals("loop") || w.startsWith("with_"));
     }
 
-    /** The registered name; mistakes in it were reported when the play's names were gathered. */
+    /**
+     * Returns the {@code register} name. {@link VariablesSetByTasks} has already reported an
+     * invalid one.
+     */
     private Optional<String> registered(YamlNode node) {
         if (!(node instanceof YamlNode.Scalar name)) {
             return words.text(node);
@@ -242,21 +253,24 @@ final class TaskReader {
                 : Optional.empty();
     }
 
-    /** Ansible ignores the user then, and the task runs as somebody else than was asked for. */
+    /**
+     * Rejects {@code become_user} without {@code become}. Ansible silently ignores it and runs the
+     * task as the wrong user.
+     */
     private void becomeUserAlone(TaskDraft draft, BecomeSettings play) {
-        boolean said =
+        boolean hasBecome =
                 play.wanted().isPresent()
                         || playScope.find("ansible_become").isPresent()
                         || draft.node().entry("become").isPresent()
                         || draft.includes().stream().anyMatch(i -> i.entry("become").isPresent());
         draft.node()
                 .entry("become_user")
-                .filter(_ -> !said)
+                .filter(_ -> !hasBecome)
                 .ifPresent(e ->
                         problems.add(
                                 Diagnostic.error(
                                                 PlaybookErrorCode.BECOME_USER_ALONE,
-                                                "`become_user` has no meaning without `become: true`",
+                                                "`become_user` has no effect without `become: true`",
                                                 e.key().span())
                                         .help("add `become: true`")));
     }
@@ -279,17 +293,16 @@ final class TaskReader {
         return new Around(become, tags, when);
     }
 
-    /** The user that a play or a task names. */
+    /** Reads {@code become} and {@code become_user} of a play or task. */
     static BecomeSettings become(
             YamlNode.Mapping node,
             NameScope scope,
             KeywordValueReader words,
             DiagnosticCollector problems) {
-        KeywordValueReader withWayOut =
+        KeywordValueReader withHint =
                 words.insteadOfTemplate(
-                        "where it differs between hosts, set `ansible_become` in the inventory; where it"
-                                + " differs between runs, give the variable with `-e`");
-        Optional<Boolean> wanted = node.entry("become").flatMap(e -> withWayOut.flag(e.value()));
+                        "to vary it by host, set `ansible_become` in the inventory; to vary it by run, pass the variable with `-e`");
+        Optional<Boolean> wanted = node.entry("become").flatMap(e -> withHint.flag(e.value()));
         Optional<TemplatedValue> user =
                 node.entry("become_user")
                         .flatMap(e ->
@@ -306,7 +319,7 @@ final class TaskReader {
                 task.entries().stream()
                         .flatMap(entry -> modules.find(entry.key().text()).stream())
                         .findFirst();
-        boolean strange = false;
+        boolean hasUnknownKey = false;
         for (YamlNode.Entry entry : task.entries()) {
             String word = Modules.plainName(entry.key().text());
             if (WORDS.contains(word) || AnsibleKeywordHints.saysWhatHappensAnyway(entry)) {
@@ -321,7 +334,7 @@ final class TaskReader {
                 beside.add(entry);
                 continue;
             }
-            strange = true;
+            hasUnknownKey = true;
             unknown(entry, word);
             if (AnsibleKeywordHints.insteadOfTaskWord(word).isEmpty()) {
                 unknown.add(entry);
@@ -331,21 +344,21 @@ final class TaskReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.TASK_WITH_TWO_MODULES,
-                                    "a task uses one module, and this one uses "
+                                    "a task must use exactly one module, but this one uses "
                                             + DiagnosticPhrases.list(
                                                     found.stream()
                                                             .map(m -> m.entry().key().text())
                                                             .toList()),
                                     found.get(1).entry().key().span())
-                            .related(found.get(0).entry().key().span(), "the first one")
-                            .help("begin another task with `- ` before the second"));
-        } else if (found.isEmpty() && !strange) {
+                            .related(found.get(0).entry().key().span(), "first module")
+                            .help("start a new task with `- ` before the second module"));
+        } else if (found.isEmpty() && !hasUnknownKey) {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.TASK_WITHOUT_MODULE,
-                                    "this task does nothing: it names no module",
+                                    "this task has no module",
                                     DiagnosticPhrases.begin(task))
-                            .help("`rappel modules` lists what a task can use"));
+                            .help("`rappel modules` lists the available modules"));
         }
         return new Given(found, beside, unknown);
     }
@@ -362,7 +375,7 @@ final class TaskReader {
             problems.add(
                     Diagnostic.error(
                                     ModuleUseErrorCode.ANSIBLE_MODULE,
-                                    "`" + key + "` is Ansible's; Rappel has no such module",
+                                    "`" + key + "` is an Ansible module that Rappel does not have",
                                     key.span())
                             .help(other.get()));
             return;
@@ -380,12 +393,12 @@ final class TaskReader {
                                 key.span())
                         : Diagnostic.error(
                                 PlaybookErrorCode.UNKNOWN_TASK_WORD,
-                                "`" + key + "` is neither a word of a task nor a module",
+                                "`" + key + "` is neither a task keyword nor a module",
                                 key.span());
         problems.add(
                 DidYouMean.question(word, known)
                         .map(unknown::help)
-                        .orElse(unknown.help("`rappel modules` lists what a task can use")));
+                        .orElse(unknown.help("`rappel modules` lists the available modules")));
     }
 
     private Optional<TemplatedValue> loop(YamlNode node, NameScope scope) {
@@ -394,10 +407,10 @@ final class TaskReader {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.LOOP_TYPE,
-                                    "a loop goes over a list",
+                                    "`loop` must be a list",
                                     DiagnosticPhrases.begin(node))
                             .label("this is " + DiagnosticPhrases.kind(node))
-                            .help("write a list, or `\"{{name}}\"` of a variable that is one"));
+                            .help("write a list, or `\"{{name}}\"` for a list variable"));
             return Optional.empty();
         }
         return new TemplatedValueReader(scope, problems)
@@ -439,7 +452,7 @@ final class TaskReader {
         Optional<YamlNode.Entry> delay = task.entry("delay");
         int tries =
                 retries.map(e ->
-                                words.whole(e.value(), 0, MOST_RETRIES)
+                                words.whole(e.value(), 0, MAX_RETRIES)
                                         .orElse(RetrySettings.RETRIES))
                         .orElse(RetrySettings.RETRIES);
         Duration pause =
@@ -453,7 +466,7 @@ final class TaskReader {
                                                     PlaybookErrorCode.UNTIL_MISSING,
                                                     "`"
                                                             + e.key()
-                                                            + "` has no meaning without `until`",
+                                                            + "` has no effect without `until`",
                                                     e.key().span())
                                             .help(
                                                     "add the condition to wait for:"

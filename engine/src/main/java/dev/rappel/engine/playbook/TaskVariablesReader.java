@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Reads the variables that stand beside tasks and includes. */
+/** Reads the {@code vars} of tasks and includes. */
 final class TaskVariablesReader {
     private final NameScope play;
     private final TemplatedVariables definitions;
     private final NameUses nameUses;
     private final DiagnosticCollector problems;
 
-    /** Scopes that differ in the same way are one scope, and cost one compiler. */
+    /** Cached so that tasks with the same local variables share one scope and compiler. */
     private final Map<List<NameScope.Declared>, NameScope> scopes = new HashMap<>();
 
     TaskVariablesReader(
@@ -38,25 +38,25 @@ final class TaskVariablesReader {
         this.problems = problems;
     }
 
-    /** The variables that were read, the strongest last. */
+    /** The variables that were read, highest precedence last. */
     record Found(List<VariableLayers.Layer> layers, List<NameScope.Declared> names) {}
 
-    /** The play's names and these. */
+    /** Returns the play's scope extended with local variables. */
     NameScope scope(List<NameScope.Declared> local) {
         return local.isEmpty() ? play : scopes.computeIfAbsent(List.copyOf(local), play::with);
     }
 
     /**
-     * The variables on the way to a task or include, and beside it. What an include is given is
-     * stronger than what its tasks say, as in Ansible.
+     * Reads the variables of a task or include and of its enclosing includes. As in Ansible,
+     * include variables override task variables.
      *
-     * @param number how many tasks come before it
+     * @param number the task's index in the play
      */
-    Found on(List<YamlNode.Mapping> way, int number) {
+    Found on(List<YamlNode.Mapping> ancestors, int number) {
         Found found = new Found(new ArrayList<>(), new ArrayList<>());
         for (VariableOrigin.Kind kind :
                 List.of(VariableOrigin.Kind.TASK, VariableOrigin.Kind.INCLUDE)) {
-            way.stream()
+            ancestors.stream()
                     .filter(n ->
                             IncludeResolver.isAskedOnce(n) == (kind == VariableOrigin.Kind.INCLUDE))
                     .flatMap(n -> n.entry("vars").stream())
@@ -81,7 +81,7 @@ final class TaskVariablesReader {
         }
         List<InventoryVariable> variables = List.copyOf(written.keySet());
         found.layers().add(VariableLayers.Layer.of(new VariableOrigin(kind, ""), variables));
-        // Only now: the variables of one task may be made of each other.
+        // Compile after declaring them all, because a task's variables may reference each other.
         TemplatedValueReader reader = new TemplatedValueReader(scope(found.names()), problems);
         NameUses.From from = new NameUses.From(number, List.of(), List.copyOf(found.layers()));
         for (InventoryVariable variable : variables) {

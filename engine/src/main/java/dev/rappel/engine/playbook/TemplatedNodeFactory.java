@@ -5,7 +5,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
 
-/** Makes a node of a value in which {@code {{name}}} is a template, as in a file. */
+/** Converts a value to a YAML node whose strings are treated as templates. */
 final class TemplatedNodeFactory {
     private TemplatedNodeFactory() {}
 

@@ -11,18 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Something that a task is given: known from the file, or to be worked out for each host. */
+/** A task input: either a constant or a value to evaluate for each host. */
 public sealed interface TemplatedValue {
-    /** The place in the file. */
+    /** The source location. */
     SourceSpan span();
 
-    /** Known, and already of the wanted type. */
+    /** A constant, already decoded to the expected type. */
     record Known(Value value, SourceSpan span) implements TemplatedValue {}
 
     /**
-     * Text with names in it.
+     * A string template.
      *
-     * @param wanted what the text must be once the names have values
+     * @param wanted the type to decode the rendered value to
      */
     record Filled(Template template, ValueType wanted, SourceSpan span) implements TemplatedValue {}
 
@@ -31,8 +31,8 @@ public sealed interface TemplatedValue {
             implements TemplatedValue {}
 
     /**
-     * The value of the variable that is defined for an argument. A host without the variable is
-     * given nothing, so that the argument's default holds there.
+     * The value of an argument's fallback variable. On hosts where the variable is undefined, the
+     * argument's default applies.
      */
     record Offered(String variable, TemplatedValue value) implements TemplatedValue {
         @Override
@@ -41,14 +41,14 @@ public sealed interface TemplatedValue {
         }
     }
 
-    /** A list of which at least one element is not yet known. */
+    /** A list with at least one templated element. */
     record Items(List<TemplatedValue> items, SourceSpan span) implements TemplatedValue {
         public Items {
             items = List.copyOf(items);
         }
     }
 
-    /** A mapping of which at least one value is not yet known. */
+    /** A mapping with at least one templated value. */
     record Fields(SequencedMap<String, TemplatedValue> fields, SourceSpan span)
             implements TemplatedValue {
         public Fields {
@@ -56,9 +56,9 @@ public sealed interface TemplatedValue {
         }
     }
 
-    /** A file on this machine, seen to exist when the playbook was read. */
+    /** A local file that existed when the playbook was read. */
     record LocalFile(Path file, SourceSpan span) implements TemplatedValue {}
 
-    /** A template in a file on this machine, compiled when the playbook was read. */
+    /** A local template file, compiled when the playbook was read. */
     record TemplateFile(Path file, Template template, SourceSpan span) implements TemplatedValue {}
 }

@@ -21,9 +21,7 @@ import java.util.function.Consumer;
 public final class TemplatedValueEvaluator {
     private TemplatedValueEvaluator() {}
 
-    /**
-     * The value that an input has where names stand for these values, decoded by its wanted type.
-     */
+    /** Evaluates an input with the given bindings and decodes it to its expected type. */
     public static EvaluationResult evaluate(TemplatedValue input, NameBindings bindings) {
         return switch (input) {
             case TemplatedValue.Known known -> new EvaluationResult.Known(known.value());
@@ -92,13 +90,16 @@ public final class TemplatedValueEvaluator {
         return new EvaluationResult.Known(secret ? new Value.Secret(decoded.get()) : decoded.get());
     }
 
-    /** A list that an argument takes, and not a loop, which goes over anything. */
+    /**
+     * Whether a scalar is accepted as a one-element list. True for list arguments, but not for
+     * {@code loop}, whose elements are untyped.
+     */
     private static boolean takesOneElement(ValueType wanted) {
         return TypeInference.open(wanted) instanceof ValueType.Items(ValueType element)
                 && element != ValueType.Simple.ANY;
     }
 
-    /** Hands over every template in an input. */
+    /** Visits every template and expression in an input. */
     static void each(TemplatedValue input, Consumer<TemplatedValue> leaf) {
         switch (input) {
             case TemplatedValue.Offered offered -> each(offered.value(), leaf);

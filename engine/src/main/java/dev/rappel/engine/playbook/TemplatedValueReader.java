@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Reads what stands in a file by the type that is wanted there: decoded at once where it is known,
- * compiled and its names checked where it is a template.
+ * Reads a YAML node as an expected type. Constants are decoded immediately; templates are compiled
+ * and their variables checked.
  */
 final class TemplatedValueReader {
     private final NameScope scope;
@@ -47,7 +47,7 @@ final class TemplatedValueReader {
         };
     }
 
-    /** A value whose place in its file is only known as a whole. */
+    /** Reads a value that has a single source location for all its parts. */
     Optional<TemplatedValue> any(Value value, SourceSpan place) {
         return read(TemplatedNodeFactory.of(value, place), ValueType.Simple.ANY);
     }
@@ -57,13 +57,13 @@ final class TemplatedValueReader {
         List<YamlNode> written =
                 node instanceof YamlNode.Sequence list ? list.items() : List.of(node);
         List<Expression> compiled = new ArrayList<>();
-        boolean whole = true;
+        boolean valid = true;
         for (YamlNode one : written) {
             Optional<Expression> expression = expression(one, ValueType.Simple.BOOL);
             expression.ifPresent(compiled::add);
-            whole &= expression.isPresent();
+            valid &= expression.isPresent();
         }
-        return whole ? Optional.of(compiled) : Optional.empty();
+        return valid ? Optional.of(compiled) : Optional.empty();
     }
 
     Optional<Expression> expression(YamlNode node, ValueType wanted) {
@@ -73,10 +73,10 @@ final class TemplatedValueReader {
         problems.add(
                 Diagnostic.error(
                                 ModuleUseErrorCode.ARGUMENT_TYPE,
-                                "an expression is needed here",
+                                "expected an expression",
                                 DiagnosticPhrases.begin(node))
                         .label("this is " + DiagnosticPhrases.kind(node))
-                        .help("write it as one text, such as `port > 80`"));
+                        .help("write it as a string, such as `port > 80`"));
         return Optional.empty();
     }
 
@@ -92,15 +92,15 @@ final class TemplatedValueReader {
     }
 
     /**
-     * Whether a text holds a template; a statement of Jinja counts, so that it is refused and not
-     * sent to a host.
+     * Whether a string contains a template. Jinja statements count, so that they are rejected
+     * rather than sent to a host.
      */
     private static boolean isTemplate(String text) {
         return text.contains("{{") || (text.contains("{%") && text.contains("%}"));
     }
 
     private Optional<TemplatedValue> filled(YamlNode.Scalar scalar, ValueType wanted) {
-        // A text that is marked secret stays so, whatever its names stand for.
+        // A string marked secret stays secret, whatever variables it references.
         ValueType type =
                 scalar.secret() && !(wanted instanceof ValueType.Secret)
                         ? new ValueType.Secret(wanted)
@@ -112,19 +112,19 @@ final class TemplatedValueReader {
     private Optional<TemplatedValue> items(YamlNode.Sequence list, ValueType wanted) {
         if (wanted != ValueType.Simple.ANY
                 && !(TypeInference.open(wanted) instanceof ValueType.Items)) {
-            // The decoder says best what is wrong with a list in this place.
+            // Let the decoder report the type mismatch.
             return NodeDecoder.decode(list, wanted, problems)
                     .map(v -> new TemplatedValue.Known(v, list.span()));
         }
         ValueType element = TypeInference.element(wanted).orElse(ValueType.Simple.ANY);
         List<TemplatedValue> items = new ArrayList<>();
-        boolean whole = true;
+        boolean valid = true;
         for (YamlNode node : list.items()) {
             Optional<TemplatedValue> item = read(node, element);
             item.ifPresent(items::add);
-            whole &= item.isPresent();
+            valid &= item.isPresent();
         }
-        return whole ? Optional.of(new TemplatedValue.Items(items, list.span())) : Optional.empty();
+        return valid ? Optional.of(new TemplatedValue.Items(items, list.span())) : Optional.empty();
     }
 
     private Optional<TemplatedValue> fields(YamlNode.Mapping mapping, ValueType wanted) {
@@ -136,15 +136,15 @@ final class TemplatedValueReader {
                     .map(v -> new TemplatedValue.Known(v, mapping.span()));
         }
         SequencedMap<String, TemplatedValue> fields = new LinkedHashMap<>();
-        boolean whole = true;
+        boolean valid = true;
         for (YamlNode.Entry entry : mapping.entries()) {
             if (holdsTemplate(entry.key())) {
                 problems.add(
                         Diagnostic.error(
                                 PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                "a key cannot hold `{{…}}`",
+                                "a key cannot contain `{{…}}`",
                                 entry.key().span()));
-                whole = false;
+                valid = false;
                 continue;
             }
             String key = entry.key().text();
@@ -157,9 +157,9 @@ final class TemplatedValueReader {
                     };
             Optional<TemplatedValue> field = read(entry.value(), type);
             field.ifPresent(f -> fields.put(key, f));
-            whole &= field.isPresent();
+            valid &= field.isPresent();
         }
-        return whole
+        return valid
                 ? Optional.of(new TemplatedValue.Fields(fields, mapping.span()))
                 : Optional.empty();
     }

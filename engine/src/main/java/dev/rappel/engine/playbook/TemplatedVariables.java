@@ -17,8 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Variables whose values hold templates, compiled when somebody uses them. A variable that nobody
- * uses may hold whatever another tool understands.
+ * Compiles templated variables on first use, so unused variables may contain syntax meant for other
+ * tools.
  */
 final class TemplatedVariables {
     private final NameScope scope;
@@ -27,12 +27,13 @@ final class TemplatedVariables {
     private final IdentityHashMap<InventoryVariable, Compiled> compiled = new IdentityHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** A value with its templates compiled, and what was wrong with them. */
+    /** A compiled value and its diagnostics. */
     record Compiled(Optional<TemplatedValue> input, DiagnosticCollector problems) {}
 
     /**
-     * @param nodes where the values of some variables stand, for exact positions; by identity
-     * @param secrets the names that the play calls secret, wherever they are defined
+     * @param nodes the YAML nodes of values, where available, for exact positions; keyed by
+     *     identity
+     * @param secrets the variables listed in the play's {@code secrets}
      */
     TemplatedVariables(
             NameScope scope, Map<InventoryVariable, YamlNode> nodes, Set<String> secrets) {
@@ -41,12 +42,12 @@ final class TemplatedVariables {
         this.secrets = Set.copyOf(secrets);
     }
 
-    /** The same variables where more names are known. */
+    /** Returns a copy that compiles against a wider scope. */
     TemplatedVariables in(NameScope wider) {
         return new TemplatedVariables(wider, nodes, secrets);
     }
 
-    /** Whether a value holds no template anywhere, which is the usual case and costs nothing. */
+    /** Whether a value contains no templates. This is the common case and needs no compilation. */
     static boolean isPlain(Value value) {
         return switch (value) {
             case Value.Text text -> !text.text().contains("{{");
@@ -58,7 +59,7 @@ final class TemplatedVariables {
         };
     }
 
-    /** Takes note of a variable that was read where more names are known than here. */
+    /** Caches a variable that was compiled in a wider scope. */
     void put(InventoryVariable variable, Optional<TemplatedValue> input) {
         lock.lock();
         try {
@@ -89,7 +90,7 @@ final class TemplatedVariables {
         return new Compiled(input, problems);
     }
 
-    /** The variable's value where these names stand for these values. */
+    /** Evaluates a variable with the given bindings. */
     EvaluationResult value(InventoryVariable variable, NameBindings bindings) {
         EvaluationResult outcome = open(variable, bindings);
         return outcome instanceof EvaluationResult.Known(Value value) && isSecret(variable)
@@ -97,21 +98,21 @@ final class TemplatedVariables {
                 : outcome;
     }
 
-    /** The names that the play calls secret. */
+    /** The variables listed in the play's {@code secrets}. */
     Set<String> secrets() {
         return secrets;
     }
 
-    /** Whether a variable is secret itself, and not only because of the names in it. */
+    /** Whether a variable is itself secret, rather than merely referencing a secret. */
     private boolean isSecret(InventoryVariable variable) {
         return secrets.contains(variable.name()) || variable.value() instanceof Value.Secret;
     }
 
     /**
-     * Tells the secrets that a variable brings. Those of the names in it are told by these
-     * themselves: what is made of them is long and mostly no secret.
+     * Registers a variable's own secrets for masking. Referenced secrets register themselves; a
+     * string built from them is usually long and mostly not secret.
      *
-     * @param value what it is on a host
+     * @param value the variable's value on a host
      */
     void tell(InventoryVariable variable, Value value, Consumer<String> mask) {
         if (isSecret(variable)) {

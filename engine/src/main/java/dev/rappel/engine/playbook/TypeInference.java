@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** The types of values that nobody declared: those of variables. */
+/** Infers the types of variables from their values. */
 final class TypeInference {
     private TypeInference() {}
 
     /**
-     * The type of a value as it stands in a file; text that holds a template may become anything.
+     * Returns the type of a value as written. A template's type may be unknown until it is
+     * rendered.
      */
     static ValueType of(Value value) {
         return switch (value) {
@@ -40,7 +41,7 @@ final class TypeInference {
         };
     }
 
-    /** One name alone keeps the type of what it stands for; anything more is text. */
+    /** A lone {@code {{name}}} has the type of its variable; any other template is a string. */
     private static ValueType templated(String text) {
         String trimmed = text.strip();
         boolean alone =
@@ -57,7 +58,7 @@ final class TypeInference {
                 .orElse(ValueType.Simple.ANY);
     }
 
-    /** The narrowest type that holds both. */
+    /** Returns the narrowest common supertype. */
     static ValueType join(ValueType a, ValueType b) {
         if (a.equals(b)) {
             return a;
@@ -81,12 +82,12 @@ final class TypeInference {
         return new ValueType.Fields(types, one.open() || other.open() || !same);
     }
 
-    /** The type without the word secret. */
+    /** Unwraps a secret type. */
     static ValueType open(ValueType type) {
         return type instanceof ValueType.Secret secret ? secret.of() : type;
     }
 
-    /** The type of the elements of a list; empty where the type is not a list's. */
+    /** Returns the element type, or empty if the type is not a list. */
     static Optional<ValueType> element(ValueType type) {
         return switch (type) {
             case ValueType.Items items -> Optional.of(items.of());
@@ -96,36 +97,35 @@ final class TypeInference {
         };
     }
 
-    /**
-     * Whether a value of one type can be meant where another is wanted, as far as types can tell.
-     */
+    /** Whether a value of the given type may be convertible to the wanted type. */
     static boolean canBe(ValueType given, ValueType wanted) {
-        ValueType is = open(given);
-        ValueType must = open(wanted);
-        if (is == ValueType.Simple.ANY || must == ValueType.Simple.ANY) {
+        ValueType actual = open(given);
+        ValueType expected = open(wanted);
+        if (actual == ValueType.Simple.ANY || expected == ValueType.Simple.ANY) {
             return true;
         }
-        return switch (must) {
+        return switch (expected) {
             case ValueType.Items items ->
-                    is instanceof ValueType.Items list
+                    actual instanceof ValueType.Items list
                             ? canBe(list.of(), items.of())
-                            : isScalar(is) && isScalar(items.of());
+                            : isScalar(actual) && isScalar(items.of());
             case ValueType.Table _ ->
-                    is instanceof ValueType.Table || is instanceof ValueType.Fields;
+                    actual instanceof ValueType.Table || actual instanceof ValueType.Fields;
             case ValueType.Fields _ ->
-                    is instanceof ValueType.Table || is instanceof ValueType.Fields;
-            case ValueType.Simple _, ValueType.Choice _ -> isScalar(is) && scalar(is, must);
+                    actual instanceof ValueType.Table || actual instanceof ValueType.Fields;
+            case ValueType.Simple _, ValueType.Choice _ ->
+                    isScalar(actual) && scalar(actual, expected);
             case ValueType.Secret _ -> true;
         };
     }
 
-    /** Everything that was written can be text; text can turn out to be anything. */
-    private static boolean scalar(ValueType is, ValueType must) {
-        if (must == ValueType.Simple.BOOL) {
-            return is == ValueType.Simple.BOOL || is == ValueType.Simple.TEXT;
+    /** Any scalar converts to a string, and a string may parse as any scalar. */
+    private static boolean scalar(ValueType actual, ValueType expected) {
+        if (expected == ValueType.Simple.BOOL) {
+            return actual == ValueType.Simple.BOOL || actual == ValueType.Simple.TEXT;
         }
-        if (must == ValueType.Simple.WHOLE || must == ValueType.Simple.DECIMAL) {
-            return is != ValueType.Simple.BOOL;
+        if (expected == ValueType.Simple.WHOLE || expected == ValueType.Simple.DECIMAL) {
+            return actual != ValueType.Simple.BOOL;
         }
         return true;
     }

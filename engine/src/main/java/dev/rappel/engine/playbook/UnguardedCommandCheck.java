@@ -83,9 +83,9 @@ final class UnguardedCommandCheck {
                         problems.add(
                                 Diagnostic.warning(
                                                 PlaybookErrorCode.STRATEGY,
-                                                "the `guard` of this play is not asked before a command",
+                                                "the play's `guard` does not run before this command",
                                                 command.span())
-                                        .label("this seems to interrupt something")
+                                        .label("this appears to interrupt a service")
                                         .help(
                                                 "add `disrupts: UNIT` or `disrupts: host`, or use `systemd` or `reboot`")));
     }

@@ -11,23 +11,23 @@ final class VariableNameRules {
 
     private VariableNameRules() {}
 
-    /** Reports a name that no expression could use, or that is taken. */
+    /** Reports an invalid or reserved name. */
     static boolean check(YamlNode.Scalar name, String what, DiagnosticCollector problems) {
         if (name.text().contains("{{")) {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
-                                    "a name cannot hold `{{…}}`",
+                                    "a name cannot contain `{{…}}`",
                                     name.span())
-                            .note("names must be known before any variable has a value")
-                            .help("write the name itself"));
+                            .note("names are resolved before any variable has a value")
+                            .help("use a literal name"));
             return false;
         }
         if (!NAME.matcher(name.text()).matches()) {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.BAD_NAME,
-                                    "no expression can use " + what + ": `" + name + "`",
+                                    "expressions cannot refer to " + what + ": `" + name + "`",
                                     name.span())
                             .help("use letters, digits and `_`, and do not begin with a digit"));
             return false;
@@ -36,7 +36,7 @@ final class VariableNameRules {
             problems.add(
                     Diagnostic.error(
                                     PlaybookErrorCode.RESERVED_NAME,
-                                    "`" + name + "` is set by Rappel itself",
+                                    "`" + name + "` is a built-in variable",
                                     name.span())
                             .help("choose another name"));
             return false;

@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The names that tasks give values to: what they register, and the variables that they set. */
+/** The variables that tasks register or set. */
 final class VariablesSetByTasks {
     /**
-     * A name that a task sets.
+     * A variable set by a task.
      *
-     * @param task the number of the first task that sets it
-     * @param place where that task says so
+     * @param task the index of the first task that sets it
+     * @param place the location of the assignment
      */
     record Set(ValueType type, int task, SourceSpan place) {}
 
-    /** Comes before the first task, whose number is 0. */
+    /** The task index used for variables from earlier plays. */
     private static final int BEFORE = -1;
 
     private final Map<String, Set> names = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ final class VariablesSetByTasks {
         return set;
     }
 
-    /** Begins with the names that earlier plays of the playbook set, as Ansible does. */
+    /** Inherits the variables set by earlier plays, as Ansible does. */
     void startWith(VariablesSetByTasks earlier) {
         registeredByEachHost.addAll(earlier.registeredByEachHost);
         earlier.names.forEach((name, set) ->
@@ -73,8 +73,8 @@ final class VariablesSetByTasks {
             module = module.or(() -> found);
             if (found.flatMap(ModuleSpec::anyName).isPresent()
                     && entry.value() instanceof YamlNode.Scalar pairs) {
-                // That they cannot be written so is said elsewhere; the names are meant all the
-                // same.
+                // The key=value syntax is reported elsewhere; still declare the names to avoid
+                // follow-up errors.
                 KeyValueArgumentCheck.keys(pairs.text()).stream()
                         .map(k -> new YamlNode.Scalar(k, pairs.style(), false, pairs.span()))
                         .forEach(k -> put(k, ValueType.Simple.ANY, number));
@@ -131,12 +131,15 @@ final class VariablesSetByTasks {
         return Optional.ofNullable(names.get(name));
     }
 
-    /** Whether a name is a task's result that hosts have each for themselves. */
+    /** Whether the variable is a task result that is registered per host. */
     boolean isRegisteredByEachHost(String name) {
         return registeredByEachHost.contains(name);
     }
 
-    /** The names that tasks set, facts and the loop's element: unknown before a run. */
+    /**
+     * Returns bindings in which task variables, facts and {@code item} are unknown, as they are
+     * before a run.
+     */
     NameBindings later() {
         return name ->
                 names.containsKey(name) || name.equals(BuiltInNames.ITEM) || name.indexOf('.') > 0
@@ -144,7 +147,7 @@ final class VariablesSetByTasks {
                         : new NameBindings.Absent();
     }
 
-    /** All of them, with the types they have after their tasks. */
+    /** Returns all variables with their types. */
     List<NameScope.Declared> declared() {
         List<NameScope.Declared> declared = new ArrayList<>();
         names.forEach((name, set) ->
@@ -152,14 +155,14 @@ final class VariablesSetByTasks {
         return declared;
     }
 
-    /** Reports names that belong to somebody else. */
+    /** Reports variables that collide with a fact namespace. */
     void checkAgainst(java.util.Set<String> namespaces) {
         names.forEach((name, set) -> {
             if (namespaces.contains(name)) {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.RESERVED_NAME,
-                                        "`" + name + "` is the name of a module's facts",
+                                        "`" + name + "` is reserved for a module's facts",
                                         set.place())
                                 .help("choose another name"));
             }

@@ -1,13 +1,12 @@
 /**
- * Playbooks: what a file says is to be done to which hosts, read and checked as a whole before any
- * host is spoken to.
+ * Reads and validates playbooks before any host is contacted.
  *
  * <p>{@link dev.rappel.engine.playbook.PlaybookReader} turns files into a {@link
  * dev.rappel.engine.playbook.Playbook}: plays, tasks and strategies as records in which every name
- * is resolved, every expression compiled and every constant decoded by the type that its module
- * declares. Whatever is wrong is collected, over all files, with its position.
+ * is resolved, every expression compiled and every constant decoded to the type that its module
+ * declares. Diagnostics are collected across all files, with their positions.
  *
- * <p>Must not know plans, runs or connections, nor any module by name.
+ * <p>Must not depend on plans, runs, connections or any specific module.
  */
 @NullMarked
 package dev.rappel.engine.playbook;

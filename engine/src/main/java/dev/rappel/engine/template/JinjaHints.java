@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Hints for templates written as in Ansible and Jinja. */
+/** Hints for templates written in Ansible's Jinja syntax. */
 final class JinjaHints {
     private static final Pattern STATEMENT =
             Pattern.compile(
@@ -24,23 +24,21 @@ final class JinjaHints {
             Pattern.compile("([A-Za-z_][A-Za-z0-9_.]*)\\[\\s*['\"]([^'\"]*)['\"]\\s*\\]");
 
     static final String THROUGH_LIST =
-            "go through the list, `{{#list}}{{.}}{{/list}}`, or let a task before this one pick the"
-                    + " item: `debug: {var: \"list[0]\"}` with `register: first` gives"
-                    + " `{{first.msg}}`";
+            "iterate with `{{#list}}{{.}}{{/list}}`, or select the item in an earlier task: `debug: {var: \"list[0]\"}` with `register: first` gives `{{first.msg}}`";
 
     static final String AS_LIST =
-            "write the mapping as a list, `- {key: …, value: …}`: a loop over it has `{{item.key}}`";
+            "rewrite the mapping as a list, `- {key: …, value: …}`, and use `{{item.key}}` in the loop";
 
-    private static final String OWN_BRACES =
-            "where the braces belong to the text, change the delimiters before them: `{{=<% %>=}}`";
+    private static final String LITERAL_BRACES =
+            "for literal braces, change the delimiters first: `{{=<% %>=}}`";
 
-    private static final int LONGEST = 1000;
+    private static final int MAX_LENGTH = 1000;
 
     private JinjaHints() {}
 
-    /** A tag whose content is no name. */
+    /** Returns the diagnostic for a tag whose content is not a valid name. */
     static Diagnostic in(String content, SourceSpan span) {
-        if (content.length() > LONGEST) {
+        if (content.length() > MAX_LENGTH) {
             return Diagnostic.error(
                     TemplateErrorCode.BAD_NAME, "this is too long to be a name", span);
         }
@@ -53,9 +51,9 @@ final class JinjaHints {
             return filter(filter.group(1), span);
         }
         if (content.matches("(?s).*\\sif\\s.*")) {
-            return jinja("a choice cannot be made inside a tag", span)
+            return jinja("inline conditionals are not supported in templates", span)
                     .help(
-                            "write `{{#name}}a{{/name}}{{^name}}b{{/name}}`, with a name that is true or false");
+                            "write `{{#name}}a{{/name}}{{^name}}b{{/name}}`, with a boolean variable");
         }
         Matcher call = CALL.matcher(content);
         if (call.matches()) {
@@ -68,42 +66,47 @@ final class JinjaHints {
                         : Optional.empty();
         if (ansible.isPresent()) {
             return Diagnostic.error(
-                            TemplateErrorCode.NOT_MUSTACHE, "`" + content + "` is Ansible's", span)
+                            TemplateErrorCode.NOT_MUSTACHE,
+                            "`" + content + "` is only available in Ansible",
+                            span)
                     .help(ansible.get());
         }
         Matcher index = INDEX.matcher(content);
         if (index.matches()) {
-            return jinja("a field is asked for with a dot", span)
+            return jinja("fields are accessed with a dot", span)
                     .help("write `" + index.group(1) + "." + index.group(2) + "`");
         }
         if (content.contains("[")) {
-            return jinja("items of a list cannot be picked in a template", span).help(THROUGH_LIST);
+            return jinja("lists cannot be indexed in a template", span).help(THROUGH_LIST);
         }
         if (content.startsWith("-") || content.endsWith("-")) {
-            return jinja("blanks around a tag are kept as they stand", span)
-                    .help("leave the `-` out");
+            return jinja("whitespace control is not supported in templates", span)
+                    .help("remove the `-`");
         }
         if (content.startsWith("not ")) {
-            return jinja("nothing is calculated in a template", span)
-                    .help("for what is false or empty write `{{^name}}…{{/name}}`");
+            return jinja("templates do not support expressions", span)
+                    .help("to test for false or empty, write `{{^name}}…{{/name}}`");
         }
         if (content.startsWith("'") || content.startsWith("\"")) {
             return Diagnostic.error(
                             TemplateErrorCode.NOT_MUSTACHE,
-                            "a tag holds a name, and this is text",
+                            "a tag must contain a name, not a string literal",
                             span)
                     .help(
-                            "write the text without the braces; for braces themselves change the delimiters: `{{=<% %>=}}`");
+                            "write the text without braces; for literal braces, change the delimiters: `{{=<% %>=}}`");
         }
         if (content.matches("(?s).*[-+*/~=<>&?%!].*") && content.matches("(?s).*[A-Za-z0-9].*")) {
-            return jinja("nothing is calculated in a template", span)
+            return jinja("templates do not support expressions", span)
                     .help(
-                            "a tag holds a name only; let a task before this one calculate: `debug: {var: \"port + 1\"}` with `register: next` gives `{{next.msg}}`");
+                            "compute the value in an earlier task: `debug: {var: \"port + 1\"}` with `register: next` gives `{{next.msg}}`");
         }
         return Diagnostic.error(
-                        TemplateErrorCode.BAD_NAME, "`" + shown(content) + "` is not a name", span)
-                .note("a name is made of letters, digits, `_` and `-`, with dots between the words")
-                .help(OWN_BRACES);
+                        TemplateErrorCode.BAD_NAME,
+                        "`" + shown(content) + "` is not a valid name",
+                        span)
+                .note(
+                        "a name consists of letters, digits, `_` and `-`, with dots between its parts")
+                .help(LITERAL_BRACES);
     }
 
     private static Diagnostic filter(String filter, SourceSpan span) {
@@ -111,31 +114,34 @@ final class JinjaHints {
         return switch (filter) {
             case "default", "d" ->
                     error.help(
-                            "give the variable its default in the play's `defaults`, or write `{{#name}}{{name}}{{/name}}{{^name}}otherwise{{/name}}` for a list or a mapping");
+                            "set a default in the play's `defaults`, or, for a list or a mapping, write `{{#name}}{{name}}{{/name}}{{^name}}otherwise{{/name}}`");
             case "dict2items" -> error.help(AS_LIST);
             case "join" -> error.help("write `{{#list}}{{.}} {{/list}}`");
-            case "quote" -> error.help("write the quotes into the text, around the tag");
+            case "quote" -> error.help("put literal quotes around the tag");
             case "int", "string", "float", "bool" ->
                     error.help(
-                            "leave it out: a value is written as it stands in the file, and arguments are read by their own type");
+                            "remove the filter: values are rendered as written, and arguments are converted to their declared type");
             case "to_json", "to_nice_json", "to_yaml", "to_nice_yaml" ->
-                    error.help("write the text out, with a tag for each value");
-            default -> error.help("write the result itself into a variable, and name that here");
+                    error.help("write the structure literally, with a tag for each value");
+            default -> error.help("store the result in a variable and use that here");
         };
     }
 
     private static Diagnostic call(String function, SourceSpan span) {
         return switch (function) {
             case "lookup", "query", "q" ->
-                    jinja("`" + function + "` is not known here", span)
-                            .help("read files with `vars_files`, and give values with `-e`");
+                    jinja("`" + function + "` is not supported", span)
+                            .help("read files with `vars_files`, and pass values with `-e`");
             default ->
                     jinja("functions cannot be called in a template", span)
-                            .help("a tag holds a name only");
+                            .help("a tag can only contain a name");
         };
     }
 
-    /** Jinja's statements and comments in the text between tags, which Mustache would just copy. */
+    /**
+     * Reports Jinja statements and comments in literal text, which Mustache would copy to the
+     * output.
+     */
     static void inText(String text, EmbeddedPosition place, DiagnosticCollector problems) {
         Matcher statement = STATEMENT.matcher(text);
         while (statement.find()) {
@@ -146,24 +152,25 @@ final class JinjaHints {
         while (comment.find()) {
             problems.add(
                     jinja(
-                                    "this is a comment in Jinja, and would be copied here",
+                                    "this Jinja comment would be copied to the output",
                                     place.span(comment.start(), comment.end()))
                             .help("write `{{! … }}`"));
         }
     }
 
     private static Diagnostic statement(String word, SourceSpan span) {
-        Diagnostic error = jinja("`{% " + word + " %}` is Jinja, and would be copied here", span);
+        Diagnostic error =
+                jinja("`{% " + word + " %}` is Jinja and would be copied to the output", span);
         return switch (word) {
             case "if", "elif", "else", "endif" ->
                     error.help(
-                            "write `{{#name}}…{{/name}}`, and `{{^name}}…{{/name}}` for otherwise");
+                            "write `{{#name}}…{{/name}}`, and `{{^name}}…{{/name}}` for the else branch");
             case "for", "endfor" -> error.help("write `{{#list}}… {{.}} …{{/list}}`");
-            case "raw", "endraw" -> error.help(OWN_BRACES);
-            case "set", "endset" -> error.help("give it a name under `vars`");
+            case "raw", "endraw" -> error.help(LITERAL_BRACES);
+            case "set", "endset" -> error.help("define the variable under `vars`");
             default ->
                     error.help(
-                            "a template holds text, `{{name}}` and sections `{{#name}}…{{/name}}`");
+                            "templates support only text, `{{name}}` and sections `{{#name}}…{{/name}}`");
         };
     }
 

@@ -20,9 +20,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mustache.java, driven by our parts and bound strictly. The names that the library gets are the
- * numbers of our tags, so that each binding knows its place; the scopes that it passes around are a
- * {@link TemplateRendering} and, after it, the {@link Value}s of the sections.
+ * Renders parsed template parts with Mustache.java, using strict bindings. Each tag is passed to
+ * the library by index rather than by name, so a binding can recover its source position. The scope
+ * stack holds a {@link TemplateRendering} followed by the {@link Value} of each enclosing section.
  */
 final class MustacheRenderer extends DefaultMustacheFactory {
     private final List<TemplatePart.Name> names = new ArrayList<>();
@@ -35,10 +35,10 @@ final class MustacheRenderer extends DefaultMustacheFactory {
         mustache.init();
     }
 
-    /** A section that is written for true: it has no item of its own. */
+    /** The scope of a boolean section, which has no current item. */
     private record Plain() {}
 
-    /** A value with the tag that it was found for. */
+    /** A tag and its resolved value. */
     private record Found(
             TemplatePart.Name name, TemplateRendering filling, Optional<Value> value) {}
 
@@ -80,7 +80,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
     }
 
     /**
-     * @throws RenderFailure if a value is missing or cannot stand where it is asked for
+     * @throws RenderFailure if a value is missing or has the wrong type for its tag
      */
     String fill(TemplateRendering filling) {
         StringWriter writer = new StringWriter();
@@ -89,16 +89,16 @@ final class MustacheRenderer extends DefaultMustacheFactory {
         try {
             mustache.execute(writer, scopes);
         } catch (MustacheException failure) {
-            throw shortfall(failure);
+            throw unwrap(failure);
         }
         return writer.toString();
     }
 
-    private static RuntimeException shortfall(MustacheException failure) {
+    private static RuntimeException unwrap(MustacheException failure) {
         Throwable at = failure;
         while (at != null) {
-            if (at instanceof RenderFailure shortfall) {
-                return shortfall;
+            if (at instanceof RenderFailure renderFailure) {
+                return renderFailure;
             }
             at = at.getCause();
         }
@@ -106,16 +106,16 @@ final class MustacheRenderer extends DefaultMustacheFactory {
     }
 
     /**
-     * Values come from a {@link TemplateRendering} and from nowhere else: no reflection, no empty
+     * Resolves values only through the {@link TemplateRendering}: no reflection and no empty
      * default.
      */
     private record Strict(List<TemplatePart.Name> names) implements ObjectHandler {
         @Override
         public Binding createBinding(@Nullable String number, TemplateContext context, Code code) {
-            // Literals have no name, and a whole template has that of its file.
+            // Literals have no name, and the root template is named after its file.
             if (number == null || number.equals(context.file())) {
                 return _ -> {
-                    throw new IllegalStateException("this has no value of its own");
+                    throw new IllegalStateException("literals and templates have no binding");
                 };
             }
             TemplatePart.Name name = names.get(Integer.parseInt(number));
@@ -166,7 +166,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
 
         @Override
         public Wrapper find(String name, List<Object> scopes) {
-            throw new IllegalStateException("values are found by bindings only");
+            throw new IllegalStateException("values are resolved through bindings only");
         }
 
         @Override

@@ -1,6 +1,6 @@
 package dev.rappel.engine.template;
 
-/** The reason why a template cannot be filled in. Never leaves this room. */
+/** Thrown when a template cannot be rendered. Never escapes this package. */
 final class RenderFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

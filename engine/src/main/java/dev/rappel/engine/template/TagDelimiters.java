@@ -2,7 +2,7 @@ package dev.rappel.engine.template;
 
 import java.util.Optional;
 
-/** The delimiters of tags; {@code {{=<% %>=}}} changes them from there on. */
+/** Tag delimiters. {@code {{=<% %>=}}} changes them for the rest of the template. */
 record TagDelimiters(String open, String close) {
     static final TagDelimiters DEFAULT = new TagDelimiters("{{", "}}");
 
@@ -10,7 +10,7 @@ record TagDelimiters(String open, String close) {
         return equals(DEFAULT);
     }
 
-    /** Reads what stands between the two equals signs; empty if it cannot be used. */
+    /** Parses the content between the equals signs; empty if invalid. */
     static Optional<TagDelimiters> read(String text) {
         String[] both = text.strip().split("\\s+", -1);
         boolean usable =

@@ -19,18 +19,17 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * A Mustache template that has been checked: every name in it is declared, and stands where its
- * type can stand. Immutable and safe for many threads.
+ * A compiled Mustache template whose variables and types have been checked. Immutable and
+ * thread-safe.
  *
- * <p>Known are {@code {{name}}} with dotted names, {@code {{.}}}, sections {@code {{#name}}…} and
- * {@code {{^name}}…}, comments {@code {{! … }}} and changed delimiters {@code {{=<% %>=}}}, which
- * is the way to have braces in the text. {@code {{{name}}}} and {@code {{&name}}} mean the same as
- * {@code {{name}}}, because nothing is ever escaped. Partials are refused: what a template needs is
- * in it, where it is checked.
+ * <p>Supports {@code {{name}}} with dotted names, {@code {{.}}}, sections {@code {{#name}}…} and
+ * {@code {{^name}}…}, comments {@code {{! … }}}, and delimiter changes {@code {{=<% %>=}}} for
+ * literal braces. {@code {{{name}}}} and {@code {{&name}}} are equivalent to {@code {{name}}},
+ * because nothing is escaped. Partials are rejected so that a template can be checked on its own.
  *
- * <p>A template that is one tag and nothing else, {@code {{name}}}, gives the value itself where
- * something other than text is expected, so that an argument can take a list from a variable. Where
- * text is expected it gives text, always.
+ * <p>Where a non-string type is expected, a template that is a single {@code {{name}}} tag yields
+ * the variable's value itself, so an argument can take a list from a variable. Where a string is
+ * expected, the result is always a string.
  */
 public final class Template {
     private final String text;
@@ -39,7 +38,7 @@ public final class Template {
     private final boolean secret;
     private final SequencedMap<String, NameScope.Declared> names;
     private final Optional<TemplatePart.Name> single;
-    private final MustacheRenderer machine;
+    private final MustacheRenderer renderer;
 
     private Template(
             String text,
@@ -55,14 +54,14 @@ public final class Template {
         this.secret = secret;
         this.names = Collections.unmodifiableSequencedMap(names);
         this.single = single;
-        this.machine = new MustacheRenderer(parts);
+        this.renderer = new MustacheRenderer(parts);
     }
 
     /**
-     * Reads and checks a template; never throws for what a user can write.
+     * Parses and checks a template. Never throws on invalid input.
      *
-     * @param expected what the place takes: for a list or a mapping the template must be one tag
-     * @param problems gets at least one error if the result is empty
+     * @param expected the required type; for a list or a mapping, the template must be a single tag
+     * @param problems receives at least one error if the result is empty
      */
     public static Optional<Template> compile(
             YamlNode.Scalar scalar,
@@ -124,16 +123,16 @@ public final class Template {
             DiagnosticCollector problems) {
         ValueType given = TemplateCheck.open(type);
         ValueType wanted = TemplateCheck.open(expected);
-        boolean whole = given instanceof ValueType.Items;
+        boolean list = given instanceof ValueType.Items;
         boolean table = given instanceof ValueType.Table || given instanceof ValueType.Fields;
         boolean fits =
                 given == ValueType.Simple.ANY
                         || switch (wanted) {
-                            case ValueType.Items _ -> whole;
+                            case ValueType.Items _ -> list;
                             case ValueType.Table _, ValueType.Fields _ -> table;
                             case ValueType.Simple simple ->
-                                    simple == ValueType.Simple.ANY || (!whole && !table);
-                            case ValueType.Choice _ -> !whole && !table;
+                                    simple == ValueType.Simple.ANY || (!list && !table);
+                            case ValueType.Choice _ -> !list && !table;
                             case ValueType.Secret _ -> true;
                         };
         if (!fits) {
@@ -144,7 +143,7 @@ public final class Template {
                                             + name.path()
                                             + "` is "
                                             + TypeNames.name(given)
-                                            + ", and here stands "
+                                            + ", but expected "
                                             + TypeNames.name(wanted),
                                     place.span(name.from(), name.to()))
                             .label("this is " + TypeNames.name(given));
@@ -166,11 +165,10 @@ public final class Template {
             problems.add(
                     Diagnostic.error(
                                     TemplateErrorCode.WRONG_TYPE,
-                                    "a text with tags in it cannot make "
+                                    "a template that mixes text and tags cannot produce "
                                             + TypeNames.name(TemplateCheck.open(expected)),
                                     place.span(0, text.length()))
-                            .help(
-                                    "write one tag and nothing else, `{{name}}`, or the items one by one"));
+                            .help("write a single `{{name}}` tag, or list the items individually"));
         }
     }
 
@@ -189,38 +187,38 @@ public final class Template {
     }
 
     /**
-     * Fills it in. The value is a {@link Value.Text} (or, for one tag where no text is expected,
-     * the value of its name), and a {@link Value.Secret} if a secret took part. Numbers and
-     * booleans are written as they stand in the file: {@code 3.10} stays {@code 3.10}.
+     * Renders the template to a {@link Value.Text} or, for a single tag where no string is
+     * expected, to the variable's value. The result is a {@link Value.Secret} if any input was.
+     * Numbers and booleans are rendered as written: {@code 3.10} stays {@code 3.10}.
      */
     public EvaluationResult render(NameBindings bindings) {
-        TemplateRendering filling = new TemplateRendering(scope, bindings);
+        TemplateRendering rendering = new TemplateRendering(scope, bindings);
         try {
             Optional<Value> value =
                     single.isPresent()
-                            ? filling.find(single.get(), List.of())
-                            : Optional.of(new Value.Text(machine.fill(filling)));
-            if (!filling.unknown().isEmpty() || value.isEmpty()) {
-                return new EvaluationResult.Unknown(filling.unknown());
+                            ? rendering.find(single.get(), List.of())
+                            : Optional.of(new Value.Text(renderer.fill(rendering)));
+            if (!rendering.unknown().isEmpty() || value.isEmpty()) {
+                return new EvaluationResult.Unknown(rendering.unknown());
             }
             boolean hidden =
                     secret
-                            || filling.secret()
+                            || rendering.secret()
                             || names.values().stream()
                                     .anyMatch(n -> n.type() instanceof ValueType.Secret);
             return new EvaluationResult.Known(hidden ? new Value.Secret(value.get()) : value.get());
-        } catch (RenderFailure shortfall) {
+        } catch (RenderFailure failure) {
             return new EvaluationResult.Failed(
                     Diagnostic.error(
-                                    shortfall.code(),
-                                    shortfall.title(),
-                                    place.span(shortfall.from(), shortfall.to()))
-                            .help(shortfall.help()));
-        } catch (MustacheException unforeseen) {
+                                    failure.code(),
+                                    failure.title(),
+                                    place.span(failure.from(), failure.to()))
+                            .help(failure.help()));
+        } catch (MustacheException unexpected) {
             return new EvaluationResult.Failed(
                     Diagnostic.error(
                             TemplateErrorCode.UNFIT_VALUE,
-                            "this template could not be filled in",
+                            "this template could not be rendered",
                             span()));
         }
     }

@@ -17,7 +17,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Resolves the names of a template and says where a value cannot stand. */
+/** Resolves a template's variables and reports type mismatches. */
 final class TemplateCheck {
     static final List<String> VERSION_PARTS = List.of("major", "minor", "patch");
 
@@ -81,12 +81,11 @@ final class TemplateCheck {
         problems.add(
                 error(
                                 TemplateErrorCode.NOT_A_SECTION,
-                                "`" + name.path() + "` cannot make a section",
+                                "`" + name.path() + "` cannot be used as a section",
                                 name)
                         .label("this is " + TypeNames.name(type))
-                        .note("a section goes through a list or a mapping, or asks true or false")
-                        .help(
-                                "ask in the task's `when`, or give a variable that is true or false"));
+                        .note("a section needs a list, a mapping or a boolean")
+                        .help("move the test to the task's `when`, or use a boolean variable"));
     }
 
     private void text(TemplatePart.Name name, ValueType type) {
@@ -94,16 +93,16 @@ final class TemplateCheck {
                 switch (open(type)) {
                     case ValueType.Items _ ->
                             Optional.of(
-                                    "go through it: `{{#"
+                                    "iterate over it: `{{#"
                                             + name.path()
                                             + "}}{{.}} {{/"
                                             + name.path()
                                             + "}}`");
                     case ValueType.Table _ ->
-                            Optional.of("name one of its values: `" + name.path() + ".…`");
+                            Optional.of("select one of its values: `" + name.path() + ".…`");
                     case ValueType.Fields fields ->
                             Optional.of(
-                                    "name one of its fields: `"
+                                    "select one of its fields: `"
                                             + String.join(
                                                     "`, `",
                                                     fields.fields().keySet().stream()
@@ -122,13 +121,13 @@ final class TemplateCheck {
                 problems.add(
                         error(
                                         TemplateErrorCode.NOT_TEXT,
-                                        "`" + name.path() + "` cannot stand in a text",
+                                        "`" + name.path() + "` cannot be rendered as a string",
                                         name)
                                 .label("this is " + TypeNames.name(open(type)))
                                 .help(h)));
     }
 
-    /** The type of a name where it stands; empty if that has been complained of. */
+    /** Returns the type of a name in the current section; empty if an error was reported. */
     Optional<ValueType> type(TemplatePart.Name name) {
         if (!TemplateParser.isName(name.path())) {
             return Optional.empty();
@@ -138,7 +137,7 @@ final class TemplateCheck {
                 problems.add(
                         error(
                                         TemplateErrorCode.UNKNOWN_NAME,
-                                        "`.` is an item of a list, and this is in none",
+                                        "`.` refers to the current item, but there is no enclosing list section",
                                         name)
                                 .help("write it inside `{{#list}}…{{/list}}`"));
                 return Optional.empty();
@@ -146,32 +145,32 @@ final class TemplateCheck {
             return Optional.of(items.getLast());
         }
         List<String> words = name.words();
-        boolean perhaps = false;
+        boolean maybeItemField = false;
         for (ValueType item : items.reversed()) {
             switch (open(item)) {
                 case ValueType.Fields fields -> {
                     Optional<ValueType> field =
                             Optional.ofNullable(fields.fields().get(words.getFirst()));
                     if (field.isPresent()) {
-                        return perhaps
+                        return maybeItemField
                                 ? Optional.of(ValueType.Simple.ANY)
                                 : walk(name, field.get(), words.subList(1, words.size()));
                     }
-                    perhaps |= fields.open();
+                    maybeItemField |= fields.open();
                 }
-                case ValueType.Table _ -> perhaps = true;
-                case ValueType.Simple simple -> perhaps |= simple == ValueType.Simple.ANY;
+                case ValueType.Table _ -> maybeItemField = true;
+                case ValueType.Simple simple -> maybeItemField |= simple == ValueType.Simple.ANY;
                 case ValueType.Items _, ValueType.Choice _, ValueType.Secret _ -> {}
             }
         }
         Optional<NameScope.Reached> reached = scope.hosts(name.path());
         if (reached.isPresent()) {
             used.put(reached.get().declared().name(), reached.get().declared());
-            return perhaps
+            return maybeItemField
                     ? Optional.of(ValueType.Simple.ANY)
                     : walk(name, reached.get().declared().type(), reached.get().fields());
         }
-        if (perhaps) {
+        if (maybeItemField) {
             return Optional.of(ValueType.Simple.ANY);
         }
         unknown(name, words);
@@ -189,8 +188,8 @@ final class TemplateCheck {
                 error(
                                 TemplateErrorCode.UNKNOWN_NAME,
                                 scope.isNamespace(words.getFirst()) && words.size() == 1
-                                        ? "`" + name.path() + "` is only the first part of a name"
-                                        : "nothing is called `" + name.path() + "` here",
+                                        ? "`" + name.path() + "` is a namespace, not a variable"
+                                        : "undefined variable `" + name.path() + "`",
                                 name)
                         .label("not declared");
         Optional<String> instead = AnsibleVariableHints.instead(words.getFirst());
@@ -200,10 +199,10 @@ final class TemplateCheck {
         }
         if (known.contains(name.path())) {
             problems.add(
-                    error.note("a dot leads into a mapping, and this key has dots of its own")
+                    error.note(
+                                    "a dot selects a field, so a key that contains dots cannot be referenced")
                             .help(
-                                    "write a list, `- {name: a.b, value: 1}`, and go through it:"
-                                            + " `{{#list}}{{name}} = {{value}}{{/list}}`"));
+                                    "use a list, `- {name: a.b, value: 1}`, and iterate over it: `{{#list}}{{name}} = {{value}}{{/list}}`"));
             return;
         }
         Optional<String> guess =
@@ -219,8 +218,8 @@ final class TemplateCheck {
                 inside.isEmpty()
                         ? error.help(
                                 AnsibleVariableHints.insteadOfFact(words.getFirst())
-                                        .orElse("declare it under `vars`, or give it with `-e`"))
-                        : error.help("there is: `" + String.join("`, `", inside) + "`"));
+                                        .orElse("declare it under `vars`, or pass it with `-e`"))
+                        : error.help("available: `" + String.join("`, `", inside) + "`"));
     }
 
     private Optional<ValueType> walk(TemplatePart.Name name, ValueType start, List<String> fields) {
@@ -277,13 +276,13 @@ final class TemplateCheck {
                                 DidYouMean.closest(field, fields.fields().keySet())
                                         .map(f -> "did you mean `" + f + "`?")
                                         .orElse(
-                                                "there is: `"
+                                                "available fields: `"
                                                         + String.join(
                                                                 "`, `", fields.fields().keySet())
                                                         + "`")));
     }
 
-    /** A secret is checked as what it hides. */
+    /** Unwraps a secret type. */
     static ValueType open(ValueType type) {
         return type instanceof ValueType.Secret secret ? open(secret.of()) : type;
     }

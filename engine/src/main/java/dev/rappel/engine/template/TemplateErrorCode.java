@@ -2,7 +2,7 @@ package dev.rappel.engine.template;
 
 import dev.rappel.engine.text.DiagnosticCode;
 
-/** Mistakes in templates; R0501 to R0519 at load, from R0520 on when they are filled in. */
+/** Error codes for templates: R0501 to R0519 at load time, R0520 and above at render time. */
 public enum TemplateErrorCode implements DiagnosticCode {
     UNCLOSED_TAG("R0501"),
     UNCLOSED_SECTION("R0502"),

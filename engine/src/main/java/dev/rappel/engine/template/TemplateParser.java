@@ -14,21 +14,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Cuts a template into its parts. We read the text ourselves and hand the parts to Mustache.java,
- * whose own reader knows lines but no columns, drops a carriage return that stands alone, and stops
- * at the first mistake.
+ * Parses a template into parts for Mustache.java. The library's own parser is not used because it
+ * reports no columns, drops lone carriage returns, and stops at the first error.
  *
- * <p>As the Mustache specification says, a section tag, a comment or a change of delimiters that
- * stands alone on its line takes the whole line with it.
+ * <p>As the Mustache specification requires, a line that contains only a section tag, comment or
+ * delimiter change is removed entirely.
  */
 final class TemplateParser {
-    /** Sections within sections; nobody needs more, and rendering goes as deep. */
+    /** The maximum nesting of sections, which bounds recursion during rendering. */
     static final int MAX_DEPTH = 50;
 
-    /** After so many tags without an end the rest is not looked at; the first ones matter. */
-    private static final int MOST_UNCLOSED = 20;
+    /** Parsing stops after this many unclosed tags. */
+    private static final int MAX_UNCLOSED = 20;
 
-    private static final int LONGEST_NAME = 200;
+    private static final int MAX_NAME_LENGTH = 200;
 
     private static final Pattern NAME =
             Pattern.compile("\\.|[A-Za-z_][A-Za-z0-9_-]*(?:\\.[A-Za-z0-9_-]+)*");
@@ -50,22 +49,22 @@ final class TemplateParser {
         open.push(new Open(new TemplatePart.Name("", 0, 0), false, new ArrayList<>()));
     }
 
-    /** A section whose end has not been read yet, the outermost being the template itself. */
+    /** A section that is not yet closed. The outermost one is the template itself. */
     private record Open(TemplatePart.Name name, boolean inverted, List<TemplatePart> parts) {}
 
     /**
      * One tag.
      *
-     * @param sigil the sign after the delimiter; a space for none
+     * @param sigil the character after the opening delimiter, or a space if there is none
      * @param from offset of the opening delimiter
-     * @param to offset after the closing one
-     * @param inner offset of what stands between sigil and end
+     * @param to offset after the closing delimiter
+     * @param inner offset of the content
      */
     private record Tag(char sigil, int from, int to, int inner, String content) {}
 
     List<TemplatePart> parse() {
         while (at < text.length()) {
-            stopped |= unclosed >= MOST_UNCLOSED;
+            stopped |= unclosed >= MAX_UNCLOSED;
             int start = stopped ? -1 : text.indexOf(delimiters.open(), at);
             int end = start < 0 ? text.length() : start;
             if (start < 0) {
@@ -88,7 +87,7 @@ final class TemplateParser {
                                     "the section `" + section.name.path() + "` is never closed",
                                     section.name.from(),
                                     section.name.to())
-                            .help("write `{{/" + section.name.path() + "}}` where it ends"));
+                            .help("write `{{/" + section.name.path() + "}}` to close it"));
             close(section);
         }
         return open.element().parts;
@@ -116,7 +115,10 @@ final class TemplateParser {
                 new Tag(known ? sign : ' ', start, end + close.length(), inner, content));
     }
 
-    /** Remembers what it found, or many open tags with one far end would take for ever. */
+    /**
+     * Finds the next closing delimiter. Cached to avoid quadratic time when many unclosed tags
+     * precede it.
+     */
     private int closing(String close, int from) {
         int known = closings.getOrDefault(close, -1);
         if (known < from) {
@@ -141,13 +143,12 @@ final class TemplateParser {
                         .help(
                                 "write `"
                                         + close
-                                        + "` after the name; to have `{{` itself in the text,"
-                                        + " change the delimiters: `{{=<% %>=}}`"));
+                                        + "` after the name; for a literal `{{`, change the delimiters: `{{=<% %>=}}`"));
         unclosed++;
     }
 
     private void use(Tag tag) {
-        boolean alone = "#^/!=".indexOf(tag.sigil) >= 0 && standsAlone(tag);
+        boolean alone = "#^/!=".indexOf(tag.sigil) >= 0 && isStandalone(tag);
         literal(at, alone ? lineStart(tag.from) : tag.from);
         at = alone ? nextLine(tag.to) : tag.to;
         switch (tag.sigil) {
@@ -164,7 +165,9 @@ final class TemplateParser {
         }
     }
 
-    /** The name of a tag that has none, so that its end is still found. */
+    /**
+     * Returns a placeholder name for an invalid section tag, so that its closing tag still matches.
+     */
     private static TemplatePart.Name broken(Tag tag) {
         return new TemplatePart.Name(tag.content.strip(), tag.from, tag.to);
     }
@@ -174,7 +177,7 @@ final class TemplateParser {
             problems.add(
                     error(
                             TemplateErrorCode.TOO_DEEP,
-                            "more than " + MAX_DEPTH + " sections stand within each other",
+                            "more than " + MAX_DEPTH + " nested sections",
                             name.from(),
                             name.to()));
         }
@@ -192,8 +195,8 @@ final class TemplateParser {
                 error(
                         TemplateErrorCode.STRAY_END,
                         open.size() == 1
-                                ? "this ends a section that was never begun"
-                                : "this ends `"
+                                ? "this closes a section that was never opened"
+                                : "this closes `"
                                         + name
                                         + "`, but the open section is `"
                                         + section.name.path()
@@ -201,7 +204,9 @@ final class TemplateParser {
                         tag.from,
                         tag.to);
         if (open.size() > 1) {
-            error = error.related(place.span(section.name.from(), section.name.to()), "begun here");
+            error =
+                    error.related(
+                            place.span(section.name.from(), section.name.to()), "opened here");
         }
         problems.add(error);
         boolean outer =
@@ -214,7 +219,10 @@ final class TemplateParser {
         }
     }
 
-    /** What stands too deep has been reported, and whatever looks at it would run out of stack. */
+    /**
+     * Drops sections beyond the depth limit, which are already reported and would overflow the
+     * stack later.
+     */
     private void close(Open section) {
         if (open.size() <= MAX_DEPTH) {
             add(new TemplatePart.Section(section.name, section.inverted, section.parts));
@@ -229,27 +237,22 @@ final class TemplateParser {
                                 problems.add(
                                         error(
                                                         TemplateErrorCode.BAD_DELIMITERS,
-                                                        "these cannot be delimiters",
+                                                        "invalid delimiters",
                                                         tag.from,
                                                         tag.to)
                                                 .help(
-                                                        "write two words with a space between:"
-                                                                + " `{{=<% %>=}}`")));
+                                                        "write two delimiters separated by a space: `{{=<% %>=}}`")));
     }
 
     private void refusePartial(Tag tag) {
         problems.add(
-                error(
-                                TemplateErrorCode.PARTIAL,
-                                "a template cannot take in another one",
-                                tag.from,
-                                tag.to)
-                        .note("what a template needs must be in the template, where it is checked")
-                        .help("put the text here, or into a variable"));
+                error(TemplateErrorCode.PARTIAL, "partials are not supported", tag.from, tag.to)
+                        .note("a template must be self-contained so that it can be checked")
+                        .help("inline the text, or put it in a variable"));
     }
 
     static boolean isName(String text) {
-        return text.length() <= LONGEST_NAME && NAME.matcher(text).matches();
+        return text.length() <= MAX_NAME_LENGTH && NAME.matcher(text).matches();
     }
 
     private Optional<TemplatePart.Name> name(Tag tag) {
@@ -282,11 +285,14 @@ final class TemplateParser {
         open.element().parts.add(part);
     }
 
-    private boolean standsAlone(Tag tag) {
+    private boolean isStandalone(Tag tag) {
         return lineStart(tag.from) >= 0 && nextLine(tag.to) >= 0;
     }
 
-    /** The start of the line if only blanks stand between, or -1; never before the last tag. */
+    /**
+     * Returns the start of the line if only whitespace precedes the offset, or -1. Never scans past
+     * the previous tag.
+     */
     private int lineStart(int offset) {
         int start = offset;
         while (start > at && (text.charAt(start - 1) == ' ' || text.charAt(start - 1) == '\t')) {
@@ -295,7 +301,7 @@ final class TemplateParser {
         return start == 0 || text.charAt(start - 1) == '\n' ? start : -1;
     }
 
-    /** The start of the next line if only blanks stand between, or -1. */
+    /** Returns the start of the next line if only whitespace follows the offset, or -1. */
     private int nextLine(int offset) {
         int end = offset;
         while (end < text.length() && (text.charAt(end) == ' ' || text.charAt(end) == '\t')) {

@@ -4,13 +4,16 @@ import java.util.List;
 
 /** A piece of a template. Offsets are UTF-16 indices into its text. */
 sealed interface TemplatePart {
-    /** Text that is copied as it stands. */
+    /** Text that is copied verbatim. */
     record Literal(String text) implements TemplatePart {}
 
     /** {@code {{name}}}. */
     record Value(Name name) implements TemplatePart {}
 
-    /** {@code {{#name}}…{{/name}}}, or with {@code ^}: where the name is false or empty. */
+    /**
+     * {@code {{#name}}…{{/name}}}, or its inverse with {@code ^}, which renders if the value is
+     * false or empty.
+     */
     record Section(Name name, boolean inverted, List<TemplatePart> parts) implements TemplatePart {
         public Section {
             parts = List.copyOf(parts);
@@ -18,11 +21,11 @@ sealed interface TemplatePart {
     }
 
     /**
-     * A name where it stands.
+     * A variable reference.
      *
-     * @param path {@code .} for the item at hand, else words between dots
-     * @param from offset of its first character
-     * @param to offset after its last
+     * @param path a dotted name, or {@code .} for the current item
+     * @param from start offset
+     * @param to end offset, exclusive
      */
     record Name(String path, int from, int to) {
         boolean isItem() {

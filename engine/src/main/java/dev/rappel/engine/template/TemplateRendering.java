@@ -12,8 +12,8 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 
 /**
- * One filling in of a template: finds the values of its names, and remembers whether one was secret
- * and which are not known yet. An unknown value prints as nothing; the outcome then has no text.
+ * The state of one rendering: resolves variables and tracks which were secret or unknown. An
+ * unknown value renders as empty, and the overall result is then unknown.
  */
 final class TemplateRendering {
     private final NameScope scope;
@@ -35,9 +35,9 @@ final class TemplateRendering {
     }
 
     /**
-     * The value of a name; empty if it cannot be known yet.
+     * Resolves a name; empty if its value is not yet known.
      *
-     * @param items the items of the sections around it, outermost first
+     * @param items the current items of the enclosing sections, outermost first
      */
     Optional<Value> find(TemplatePart.Name name, List<Value> items) {
         if (name.isItem()) {
@@ -54,7 +54,7 @@ final class TemplateRendering {
                                         TemplateErrorCode.NO_VALUE,
                                         name,
                                         "there is no `" + name.path() + "` here",
-                                        "the items of this section do not have it"));
+                                        "the items of this section have no such field"));
         String declared = reached.declared().name();
         return switch (bindings.find(declared)) {
             case NameBindings.Known(Value value) ->
@@ -68,13 +68,13 @@ final class TemplateRendering {
                             TemplateErrorCode.NO_VALUE,
                             name,
                             "`" + declared + "` has no value here",
-                            "set it for this host, or for all in the play's `defaults`");
+                            "define it for this host, or for all hosts in the play's `defaults`");
         };
     }
 
     /**
-     * The value that a section asks for, as {@link #find} gives it: false where only other items of
-     * the list around it have it.
+     * Like {@link #find}, for a section's condition: a field that the current item lacks counts as
+     * false.
      */
     Optional<Value> condition(TemplatePart.Name name, List<Value> items) {
         boolean others =
@@ -82,7 +82,7 @@ final class TemplateRendering {
         return others ? Optional.of(new Value.Bool(false)) : find(name, items);
     }
 
-    /** The innermost item that has what a name begins with. */
+    /** Returns the innermost item that has the name's first component as a field. */
     private Optional<Value> item(TemplatePart.Name name, List<Value> items) {
         for (Value item : items.reversed()) {
             if (opened(item) instanceof Value.Fields fields
@@ -112,13 +112,13 @@ final class TemplateRendering {
                 ? new RenderFailure(
                         TemplateErrorCode.NO_VALUE,
                         name,
-                        "there is no `" + name.path() + "`: the task that tells it was skipped",
-                        "ask for that first: `when: \"!" + first + ".skipped\"`")
+                        "there is no `" + name.path() + "`: the task that registers it was skipped",
+                        "check for that first: `when: \"!" + first + ".skipped\"`")
                 : new RenderFailure(
                         TemplateErrorCode.NO_VALUE,
                         name,
                         "there is no field `" + field + "` in `" + name.path() + "`",
-                        "look at the value of `" + first + "`");
+                        "check the value of `" + first + "`");
     }
 
     private static Optional<Value> field(Value value, String field) {
@@ -139,7 +139,7 @@ final class TemplateRendering {
                 });
     }
 
-    /** Reveals a secret and marks the text as one that holds it. */
+    /** Unwraps a secret and marks the result as secret. */
     private Value opened(Value value) {
         if (value instanceof Value.Secret hidden) {
             secret = true;
@@ -155,8 +155,8 @@ final class TemplateRendering {
                     throw new RenderFailure(
                             TemplateErrorCode.NO_VALUE,
                             name,
-                            "`" + name.path() + "` is empty: it has been set to nothing",
-                            "give it a value, `''` for an empty text");
+                            "`" + name.path() + "` is null",
+                            "give it a value; use `''` for an empty string");
             case Value.Items _ -> throw notText(name, "a list");
             case Value.Fields _ -> throw notText(name, "a mapping");
             case Value.Secret inner -> text(name, inner);
@@ -167,11 +167,14 @@ final class TemplateRendering {
         return new RenderFailure(
                 TemplateErrorCode.UNFIT_VALUE,
                 name,
-                "`" + name.path() + "` is " + kind + " and cannot stand in a text",
-                "go through it with a section");
+                "`" + name.path() + "` is " + kind + " and cannot be rendered as a string",
+                "iterate over it with a section");
     }
 
-    /** The items for which a section is written; a boolean gives the section no item of its own. */
+    /**
+     * Returns one entry per iteration of a section. A true boolean yields one iteration without an
+     * item.
+     */
     List<Optional<Value>> rounds(TemplatePart.Name name, Value value) {
         return switch (opened(value)) {
             case Value.Bool bool -> bool.truth() ? List.of(Optional.empty()) : List.of();
@@ -187,8 +190,8 @@ final class TemplateRendering {
                     throw new RenderFailure(
                             TemplateErrorCode.UNFIT_VALUE,
                             name,
-                            "`" + name.path() + "` cannot make a section",
-                            "a section needs true or false, a list or a mapping");
+                            "`" + name.path() + "` cannot be used as a section",
+                            "a section needs a list, a mapping or a boolean");
             case Value.Secret inner -> rounds(name, inner);
         };
     }

@@ -1,12 +1,11 @@
 /**
- * Text with values in it, written in Mustache: {@code {{version}}}.
+ * Mustache templates, such as {@code {{version}}}.
  *
- * <p>Strict where Mustache is not: a name that is not declared is an error when the files are read,
- * and nothing is ever HTML-escaped. A {@link dev.rappel.engine.template.Template} says
- * <em>unknown</em> when a name it needs is not known yet, and its text is a secret as soon as one
- * of its values is.
+ * <p>Unlike in standard Mustache, an undeclared name is a load-time error and nothing is
+ * HTML-escaped. A {@link dev.rappel.engine.template.Template} yields <em>unknown</em> when it needs
+ * a value that is not yet available, and its result is secret if any input is.
  *
- * <p>Everything of the Mustache library stays behind this room's wall. Must not know expressions,
+ * <p>The Mustache library is not exposed outside this package. Must not depend on expressions,
  * playbooks, modules or hosts.
  */
 @NullMarked

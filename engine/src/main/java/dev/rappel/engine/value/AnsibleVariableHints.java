@@ -3,27 +3,23 @@ package dev.rappel.engine.value;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names that have a value everywhere in Ansible and none here, with the way to say it here. */
+/** Hints for Ansible's magic variables and facts that Rappel does not define. */
 public final class AnsibleVariableHints {
     private static final String PREFIX = "ansible_";
 
     private static final String ADDRESS =
-            "only hosts for which the inventory sets it have it; the host's name is"
-                    + " `inventory_hostname`";
+            "it is only defined for hosts that set it in the inventory; for the host's name, use `inventory_hostname`";
 
     private static final String FACTS =
-            "Ansible's facts have other names here: put a task `- facts:` before this one"
-                    + " and use `host.os`, `host.arch` and the like (`rappel modules facts` lists"
-                    + " them)";
+            "Rappel's facts have different names: add a `- facts:` task first and use `host.os`, `host.arch` and so on (`rappel modules facts` lists them)";
 
-    private static final String HOSTS = "`groups` holds the names of the hosts, as `groups.all`";
+    private static final String HOSTS = "use `groups` for host names, such as `groups.all`";
 
     private static final Map<String, String> NAMES =
             Map.ofEntries(
                     Map.entry(
                             "hostvars",
-                            "hosts do not see each other's variables: write what they share into"
-                                    + " `group_vars` or the play's `vars`"),
+                            "hosts cannot read each other's variables: put shared values in `group_vars` or the play's `vars`"),
                     Map.entry("ansible_host", ADDRESS),
                     Map.entry("ansible_port", ADDRESS),
                     Map.entry("ansible_user", ADDRESS),
@@ -36,11 +32,15 @@ public final class AnsibleVariableHints {
                     Map.entry("ansible_play_batch", HOSTS),
                     Map.entry(
                             "omit", "leave the argument out, or write the task twice with `when`"),
-                    Map.entry("inventory_dir", "paths count from the playbook: `playbook_dir`"),
-                    Map.entry("inventory_file", "paths count from the playbook: `playbook_dir`"),
-                    Map.entry("role_path", "there are no roles; paths count from `playbook_dir`"));
+                    Map.entry("inventory_dir", "use a path relative to `playbook_dir`"),
+                    Map.entry("inventory_file", "use a path relative to `playbook_dir`"),
+                    Map.entry(
+                            "role_path",
+                            "roles are not supported; use a path relative to `playbook_dir`"));
 
-    /** Facts of Ansible's by our names, without the first part of either. */
+    /**
+     * Maps Ansible facts to Rappel facts, without the {@code ansible_} and {@code host.} prefixes.
+     */
     private static final Map<String, String> SAME_FACTS =
             Map.ofEntries(
                     Map.entry("architecture", "arch"),
@@ -60,7 +60,7 @@ public final class AnsibleVariableHints {
 
     private AnsibleVariableHints() {}
 
-    /** The replacement for one of these names. */
+    /** Returns the hint for a known Ansible variable or fact. */
     public static Optional<String> instead(String name) {
         return Optional.ofNullable(NAMES.get(name)).or(() -> sameFact(name));
     }
@@ -73,11 +73,13 @@ public final class AnsibleVariableHints {
                 .map(own ->
                         "write `host."
                                 + own
-                                + "`, with `gather_facts: true` on the play or a task `- facts:`"
-                                + " before this one; `rappel facts` shows its values");
+                                + "`, with `gather_facts: true` on the play or an earlier `- facts:` task; `rappel facts` shows its values");
     }
 
-    /** The same for all that begins as Ansible's facts do; a likely typo is a better guess. */
+    /**
+     * Returns a generic hint for any {@code ansible_} name. Callers should prefer a typo
+     * suggestion.
+     */
     public static Optional<String> insteadOfFact(String name) {
         return name.startsWith(PREFIX) ? Optional.of(FACTS) : Optional.empty();
     }

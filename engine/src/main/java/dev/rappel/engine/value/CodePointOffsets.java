@@ -10,7 +10,7 @@ import org.yaml.snakeyaml.events.Event;
 
 /** SnakeYAML's marks count code points; a {@link SourceText} counts UTF-16 units. */
 final class CodePointOffsets {
-    /** The index, in code points, of each character that takes two units, in order. */
+    /** The sorted code point indexes of supplementary characters, which take two UTF-16 units. */
     private final int[] wide;
 
     private final int length;

@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An amount of data. Units are those of IEC 80000-13: {@code kB}, {@code MB}, {@code GB}, {@code
- * TB} are powers of 1000, {@code KiB}, {@code MiB}, {@code GiB}, {@code TiB} of 1024. A number
- * without a unit, or with a lone letter such as {@code 2G}, is refused: programs disagree on it.
+ * An amount of data. Units follow IEC 80000-13: {@code kB}, {@code MB}, {@code GB}, {@code TB} are
+ * powers of 1000; {@code KiB}, {@code MiB}, {@code GiB}, {@code TiB} are powers of 1024. A bare
+ * number or a single-letter unit such as {@code 2G} is rejected as ambiguous.
  *
  * @param bytes not negative
- * @param written as the user wrote it
+ * @param written the original text
  */
 public record DataSize(long bytes, String written) implements Value.Scalar, Comparable<DataSize> {
     private static final Pattern FORM =
@@ -32,11 +32,11 @@ public record DataSize(long bytes, String written) implements Value.Scalar, Comp
 
     public DataSize {
         if (bytes < 0) {
-            throw new IllegalArgumentException("a size is not negative");
+            throw new IllegalArgumentException("a size must not be negative");
         }
     }
 
-    /** Empty for what is no size, is not a whole number of bytes, or is above 2^63 - 1. */
+    /** Parses a size; empty if it is malformed, a fractional number of bytes, or above 2^63 - 1. */
     public static Optional<DataSize> parse(String written) {
         Matcher form = FORM.matcher(written.strip());
         if (!form.matches()) {

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** The type that a node is decoded to, and the Java object that the value then becomes. */
+/** The type to decode a node to, and the conversion of the decoded value to a Java object. */
 sealed interface DecodingTarget {
     ValueType type();
 
-    /** The Java object for a value that was decoded by this shape. */
+    /** Converts a value decoded for this target to its Java object. */
     Object java(Value value);
 
-    /** One value of a type, without structure that is known here. */
+    /** A value that is converted as a whole. */
     record One(ValueType type, Class<?> as) implements DecodingTarget {
         @Override
         public Object java(Value value) {
@@ -70,7 +70,7 @@ sealed interface DecodingTarget {
         }
     }
 
-    /** May be left out. */
+    /** An optional value. */
     record Maybe(DecodingTarget of) implements DecodingTarget {
         @Override
         public ValueType type() {
@@ -134,7 +134,7 @@ sealed interface DecodingTarget {
                 return new Nested(RecordSchema.of(simple.asSubclass(Record.class)));
             }
         }
-        throw new IllegalArgumentException("no argument can be a " + type.getTypeName());
+        throw new IllegalArgumentException("unsupported argument type " + type.getTypeName());
     }
 
     Map<Class<?>, ValueType> SIMPLE =
@@ -156,7 +156,7 @@ sealed interface DecodingTarget {
                     Map.entry(Value.class, ValueType.Simple.ANY),
                     Map.entry(Value.Secret.class, new ValueType.Secret(ValueType.Simple.TEXT)));
 
-    /** The shape of a type that no Java record stands behind. */
+    /** Returns the target for a type that is not backed by a Java record. */
     static DecodingTarget of(ValueType type) {
         return new One(type, Value.class);
     }

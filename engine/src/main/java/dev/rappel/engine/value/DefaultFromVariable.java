@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The variable that gives an argument its value where a task leaves it out: for what belongs to the
- * hosts and not to the task, so that it is said once, in the inventory.
+ * Names the variable that supplies an argument when a task omits it, so that host-specific settings
+ * can be defined once in the inventory.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

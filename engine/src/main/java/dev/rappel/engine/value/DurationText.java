@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lengths of time as they are written: {@code 90s}, {@code 1m30s}, {@code 250ms}, {@code 1.5h},
- * {@code 2d}. A bare number is refused, because nobody can see its unit.
+ * Parses and formats durations such as {@code 90s}, {@code 1m30s}, {@code 250ms}, {@code 1.5h} and
+ * {@code 2d}. A bare number is rejected because its unit is ambiguous.
  */
 public final class DurationText {
     private static final Pattern FORM =
@@ -16,27 +16,27 @@ public final class DurationText {
     private static final Pattern PART =
             Pattern.compile("([0-9]{1,12})(?:\\.([0-9]{1,9}))?(ms|us|ns|[smhd])");
 
-    /** A hundred years in nanoseconds: twice as many still are a {@code long}. */
-    private static final long LONGEST = Duration.ofDays(36_500).toNanos();
+    /** 100 years in nanoseconds; twice that still fits in a {@code long}. */
+    private static final long MAX_NANOS = Duration.ofDays(36_500).toNanos();
 
     private DurationText() {}
 
-    /** Empty for what is no length of time or is above a hundred years. */
+    /** Parses a duration; empty if it is malformed or exceeds 100 years. */
     public static Optional<Duration> parse(String written) {
         if (written.length() > 100 || !FORM.matcher(written).matches()) {
             return Optional.empty();
         }
-        // Counted here, because Duration does so with numbers of any length.
+        // Sum in a long, because Duration would use arbitrary-precision arithmetic.
         long sum = 0;
         Matcher part = PART.matcher(written);
         while (part.find()) {
             long unit = unit(part.group(3));
             long whole = Long.parseLong(part.group(1));
-            if (whole > LONGEST / unit) {
+            if (whole > MAX_NANOS / unit) {
                 return Optional.empty();
             }
             sum += whole * unit + fraction(part.group(2), unit);
-            if (sum > LONGEST) {
+            if (sum > MAX_NANOS) {
                 return Optional.empty();
             }
         }
@@ -52,7 +52,7 @@ public final class DurationText {
             divisor *= 10;
         }
         long parts = Long.parseLong(digits);
-        // Units from a second on can be divided by each divisor.
+        // Units of a second or more are exact multiples of every divisor.
         return unit >= divisor ? parts * (unit / divisor) : parts * unit / divisor;
     }
 
@@ -69,7 +69,9 @@ public final class DurationText {
         };
     }
 
-    /** {@code 1m30s}, {@code 250ms}, {@code 0s}: a form that {@link #parse} takes. */
+    /**
+     * Formats a duration as {@link #parse} accepts it: {@code 1m30s}, {@code 250ms}, {@code 0s}.
+     */
     public static String print(Duration duration) {
         if (duration.isZero()) {
             return "0s";

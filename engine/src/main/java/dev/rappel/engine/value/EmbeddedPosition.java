@@ -3,19 +3,19 @@ package dev.rappel.engine.value;
 import dev.rappel.engine.text.SourceSpan;
 
 /**
- * Tells where a piece of an embedded text (an expression or a template inside a scalar) stands in
- * the file. Offsets are UTF-16 indices into the embedded text, {@code to} exclusive.
+ * Maps a range of an embedded expression or template to its location in the file. Offsets are
+ * UTF-16 indices into the embedded text; {@code to} is exclusive.
  */
 @FunctionalInterface
 public interface EmbeddedPosition {
     SourceSpan span(int from, int to);
 
-    /** The place of a text that stands in its file letter by letter. */
+    /** Returns the mapping for text that appears verbatim in its file. */
     static EmbeddedPosition verbatim(SourceSpan whole) {
         return whole::part;
     }
 
-    /** The place of a scalar's text, through its quotes, escapes and folded lines. */
+    /** Returns the mapping for a scalar, accounting for quotes, escapes and folded lines. */
     static EmbeddedPosition of(YamlNode.Scalar scalar) {
         return (from, to) -> ScalarPositions.within(scalar, from, to);
     }

@@ -5,14 +5,14 @@ import java.util.Collections;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 
-/** The result of an expression or a template with given names. */
+/** The result of evaluating an expression or a template. */
 public sealed interface EvaluationResult {
     record Known(Value value) implements EvaluationResult {}
 
     /**
-     * Cannot be told yet.
+     * The result depends on values that are not yet known.
      *
-     * @param names the names without which it cannot be told, sorted
+     * @param names the unknown variables, sorted
      */
     record Unknown(SequencedSet<String> names) implements EvaluationResult {
         public Unknown {
@@ -20,6 +20,6 @@ public sealed interface EvaluationResult {
         }
     }
 
-    /** No value: a key is missing, a number was divided by zero. */
+    /** Evaluation failed, for example on a missing key or a division by zero. */
     record Failed(Diagnostic diagnostic) implements EvaluationResult {}
 }

@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The permission bits of a file, of which there are twelve: {@code 0644}, {@code 1777}, {@code
- * u=rw,g=r,o=r}. Of symbolic modes only those that name all: what {@code g+w} and {@code u=rw} give
- * depends on what the file was before, and whoever reads a playbook must see what it will be.
+ * A file's twelve permission bits: {@code 0644}, {@code 1777}, {@code u=rw,g=r,o=r}. A symbolic
+ * mode must determine every bit. {@code g+w} and {@code u=rw} are rejected because their result
+ * depends on the current mode and would not be evident from the playbook.
  *
  * @param bits 0 to 07777
- * @param written as the user wrote it
+ * @param written the original text
  */
 public record FileMode(int bits, String written) implements Value.Scalar {
     private static final Pattern OCTAL = Pattern.compile("(?:0o?)?([0-7]{3,4})");
@@ -19,7 +19,7 @@ public record FileMode(int bits, String written) implements Value.Scalar {
 
     public FileMode {
         if (bits < 0 || bits > 07777) {
-            throw new IllegalArgumentException("a mode has twelve bits");
+            throw new IllegalArgumentException("a mode must fit in twelve bits");
         }
     }
 
@@ -27,7 +27,9 @@ public record FileMode(int bits, String written) implements Value.Scalar {
         this(bits, octal(bits));
     }
 
-    /** Empty for what is neither octal nor symbolic and the same whatever was there before. */
+    /**
+     * Parses an octal or symbolic mode; empty if it is malformed or depends on the current mode.
+     */
     public static Optional<FileMode> parse(String written) {
         Matcher octal = OCTAL.matcher(written);
         if (octal.matches()) {
@@ -39,7 +41,7 @@ public record FileMode(int bits, String written) implements Value.Scalar {
                 : Optional.empty();
     }
 
-    /** The mode that a symbolic one makes of another; empty for what is none. */
+    /** Applies a symbolic mode to existing bits; empty if it is malformed. */
     static Optional<Integer> made(int before, String written) {
         int bits = before;
         for (String part : written.split(",", -1)) {

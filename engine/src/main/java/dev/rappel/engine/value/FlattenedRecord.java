@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A record whose components are written as if they stood here: for arguments that several modules
- * have in common.
+ * Inlines a nested record's components into the enclosing record, for arguments shared by several
+ * modules.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

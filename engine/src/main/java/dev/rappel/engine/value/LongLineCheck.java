@@ -6,16 +6,16 @@ import dev.rappel.engine.text.SourceText;
 import java.util.Optional;
 
 /**
- * Refuses what SnakeYAML's scanner cannot read in reasonable time. It looks ahead to the end of a
- * word or a line, and copies all that it has looked at with every further kilobyte: the work grows
- * with the square of the length, and one line of 15 million characters takes a minute.
+ * Rejects input that SnakeYAML cannot scan in reasonable time. Its scanner looks ahead to the end
+ * of a token or line and copies the whole buffer for each additional kilobyte, so the cost is
+ * quadratic: one line of 15 million characters takes a minute.
  */
 final class LongLineCheck {
     /**
-     * The sum of the squares of all lengths; a single line of a million characters takes under half
-     * a second.
+     * The limit on the sum of squared lengths. One line of a million characters takes under half a
+     * second.
      */
-    private static final double MOST_WORK = 1e12;
+    private static final double MAX_WORK = 1e12;
 
     private static final String JSON_ENDS = "\"',[]{} \t";
     private static final int SHOWN = 40;
@@ -23,7 +23,8 @@ final class LongLineCheck {
     private LongLineCheck() {}
 
     /**
-     * The mistake, at the longest line, or in JSON at the longest word: it is often all one line.
+     * Returns an error at the longest line or, since JSON is often a single line, at its longest
+     * token.
      */
     static Optional<Diagnostic> in(SourceText source) {
         String text = source.text();
@@ -43,10 +44,10 @@ final class LongLineCheck {
                 start = i + 1;
             }
         }
-        if (work <= MOST_WORK) {
+        if (work <= MAX_WORK) {
             return Optional.empty();
         }
-        // Only the beginning of the line is kept to be shown: a printer would measure all of it.
+        // Keep only the start of the line, because the diagnostic printer would measure all of it.
         int line = source.lineStart(source.line(longestAt));
         int end = Math.min(line + SHOWN, text.length());
         SourceSpan place = new SourceText(source.name(), text.substring(0, end)).span(line, end);
@@ -55,9 +56,8 @@ final class LongLineCheck {
                                 YamlErrorCode.LONG_LINE,
                                 "a line with %,d characters is too long".formatted(longest),
                                 place)
-                        .note("lines may have about a million characters")
-                        .help(
-                                "break it into several lines, or keep the value in a file of its own"));
+                        .note("the limit is about a million characters per line")
+                        .help("break it into several lines, or move the value to a separate file"));
     }
 
     private static boolean isJson(String text) {

@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Arguments of a record of which at most one may be given, or exactly one. */
+/** Declares arguments of which at most one, or exactly one, may be given. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @Repeatable(MutuallyExclusive.Several.class)
@@ -17,7 +17,7 @@ public @interface MutuallyExclusive {
     /** Whether one of them must be given. */
     boolean required() default false;
 
-    /** Holds several of them on one record. */
+    /** The container for repeated annotations. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
     @interface Several {

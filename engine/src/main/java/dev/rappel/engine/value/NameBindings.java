@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The values of a {@link NameScope}'s names on one host at one moment. A name can be there without
- * a value: while a plan is made, some things are known only after a task has run.
+ * The current values of a {@link NameScope}'s variables on one host. During planning, a variable
+ * may be unknown because the task that sets it has not run.
  */
 @FunctionalInterface
 public interface NameBindings {
@@ -17,10 +17,10 @@ public interface NameBindings {
 
     record Known(Value value) implements Bound {}
 
-    /** Will have a value, but not before something has been done. */
+    /** The value will be available once a task has run. */
     record Unknown() implements Bound {}
 
-    /** Nothing was ever given for this name. */
+    /** The variable is undefined. */
     record Absent() implements Bound {}
 
     static NameBindings of(Map<String, ? extends Value> values) {
@@ -29,13 +29,13 @@ public interface NameBindings {
         return name -> bounds.getOrDefault(name, new Absent());
     }
 
-    /** Gives one name a (new) value. */
+    /** Returns bindings with one variable added or overridden. */
     default NameBindings with(String name, Value value) {
         Bound known = new Known(value);
         return asked -> asked.equals(name) ? known : find(asked);
     }
 
-    /** Makes the given names unknown. */
+    /** Returns bindings in which the given variables are unknown. */
     default NameBindings withUnknown(Set<String> names) {
         Set<String> later = Set.copyOf(names);
         return asked -> later.contains(asked) ? new Unknown() : find(asked);

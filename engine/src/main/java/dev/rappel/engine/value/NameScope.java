@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The names that a text may use at one place of the user's files, with the type of each and where
- * it was declared. Expressions and templates are checked against it before anything runs.
+ * The variables visible at one point in a playbook, with their types and declarations. Expressions
+ * and templates are checked against it at load time.
  *
- * <p>A name may hold dots ({@code db.is_leader}): what stands before a dot is then a namespace and
- * no value of its own. The longest declared name wins, what follows it are fields of its value.
- * Immutable; {@link #with} gives a wider scope, in which a later declaration hides an earlier one.
+ * <p>A name may contain dots ({@code db.is_leader}); its prefix is then a namespace, not a value.
+ * The longest declared name wins, and the rest of the path selects fields. Immutable; {@link #with}
+ * returns a wider scope in which later declarations shadow earlier ones.
  */
 public final class NameScope {
     private static final NameScope EMPTY = new NameScope(Map.of());
@@ -26,10 +26,10 @@ public final class NameScope {
         this.names = names;
     }
 
-    /** One name, its type, and where the user (if it was the user) declared it. */
+    /** A variable, its type, and the location of its declaration unless it is built in. */
     public record Declared(String name, ValueType type, Optional<SourceSpan> place) {}
 
-    /** A declared name and the fields that are asked of its value, outermost first. */
+    /** A declared variable and the fields selected from it, outermost first. */
     public record Reached(Declared declared, List<String> fields) {
         public Reached {
             fields = List.copyOf(fields);
@@ -44,14 +44,14 @@ public final class NameScope {
         return with(List.of(new Declared(name, type, Optional.empty())));
     }
 
-    /** Adds many at once, which costs no more than adding one. */
+    /** Adds several declarations with a single copy of the scope. */
     public NameScope with(Iterable<Declared> more) {
         Map<String, Declared> wider = new LinkedHashMap<>(names);
         more.forEach(d -> wider.put(d.name(), d));
         return new NameScope(Collections.unmodifiableMap(wider));
     }
 
-    /** Adds the names of an inner scope, which hide those of the same name. */
+    /** Adds the variables of an inner scope, shadowing those of the same name. */
     public NameScope with(NameScope inner) {
         return with(inner.names.values());
     }
@@ -65,7 +65,7 @@ public final class NameScope {
         return Optional.ofNullable(names.get(name));
     }
 
-    /** Resolves a dotted path: the longest declared name that it begins with, and what is left. */
+    /** Splits a dotted path into its longest declared prefix and the remaining fields. */
     public Optional<Reached> hosts(String path) {
         for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
             Declared declared = names.get(path.substring(0, end));
@@ -80,7 +80,7 @@ public final class NameScope {
         return Optional.empty();
     }
 
-    /** Whether some declared name begins with this word and a dot. */
+    /** Whether the word is the namespace of a declared name. */
     public boolean isNamespace(String word) {
         return names.keySet().stream().anyMatch(n -> n.startsWith(word + "."));
     }

@@ -12,10 +12,10 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * Decodes nodes by the type that is expected, and says with its place what does not fit.
+ * Decodes YAML nodes to an expected type and reports mismatches with their locations.
  *
- * <p>Scalars that are known later (templates) are not looked at; they are listed, each with the
- * type that is expected of it, and their place is taken by {@link Value.Nothing}.
+ * <p>Templated scalars are deferred: each is recorded with its expected type and replaced by {@link
+ * Value.Nothing}.
  */
 public final class NodeDecoder {
     private final DiagnosticCollector problems;
@@ -27,7 +27,7 @@ public final class NodeDecoder {
         this.later = later;
     }
 
-    /** Decodes a node of which everything is known; empty when there is a problem in it. */
+    /** Decodes a node without templates; empty if an error was reported. */
     public static Optional<Value> decode(
             YamlNode node, ValueType type, DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
@@ -85,7 +85,7 @@ public final class NodeDecoder {
         };
     }
 
-    /** Anything goes, but templates inside are still to be known later. */
+    /** Accepts any value, but still defers the templates inside it. */
     private Optional<Value> any(YamlNode node, String path) {
         return switch (node) {
             case YamlNode.Sequence _ -> items(node, DecodingTarget.of(ValueType.Simple.ANY), path);
@@ -114,7 +114,7 @@ public final class NodeDecoder {
                                             (scalar.secret() ? "the number" : scalar.text())
                                                     + " is out of range",
                                             scalar.span())
-                                    .note("from -2147483648 to 2147483647"));
+                                    .note("the allowed range is -2147483648 to 2147483647"));
                     return Optional.empty();
                 }
                 return Optional.of(
@@ -140,7 +140,7 @@ public final class NodeDecoder {
                                 node.span())
                         .label("this is " + found);
         problems.add(
-                TypeNames.example(type).map(e -> wrong.help("write it like " + e)).orElse(wrong));
+                TypeNames.example(type).map(e -> wrong.help("for example: " + e)).orElse(wrong));
         return Optional.empty();
     }
 
@@ -214,7 +214,7 @@ public final class NodeDecoder {
 
     private Optional<Value> fields(YamlNode node, RecordSchema<?> schema, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
-            // `module:` with nothing after it leaves all arguments out.
+            // A bare `module:` means no arguments.
             if (!isNothing(node)) {
                 return unexpectedScalar(scalar, schema.type());
             }
@@ -254,15 +254,15 @@ public final class NodeDecoder {
                                 YamlErrorCode.UNKNOWN_KEY,
                                 "unknown key `" + UntypedDecoder.shorten(key.text()) + "`",
                                 key.span())
-                        .label("not known here");
+                        .label("unknown key");
         Optional<String> guess = DidYouMean.question(key.text(), known);
         if (guess.isPresent()) {
             unknown = unknown.help(guess.get());
         }
         problems.add(
                 known.isEmpty()
-                        ? unknown.note("nothing can be given here")
-                        : unknown.note("known are " + listed(known)));
+                        ? unknown.note("no keys are allowed here")
+                        : unknown.note("valid keys: " + listed(known)));
     }
 
     private void missing(YamlNode.Mapping mapping, String name, ValueType type, String doc) {
@@ -271,7 +271,7 @@ public final class NodeDecoder {
                                 YamlErrorCode.MISSING_KEY,
                                 "`" + name + "` is missing",
                                 mapping.span())
-                        .label("`" + name + "` must be given here: " + TypeNames.name(type));
+                        .label("`" + name + "` is required: " + TypeNames.name(type));
         problems.add(doc.isEmpty() ? missing : missing.note("`" + name + "`: " + doc));
     }
 
@@ -286,14 +286,14 @@ public final class NodeDecoder {
                                     listed(given.stream().map(e -> e.key().text()).toList())
                                             + " cannot be given together",
                                     given.get(1).key().span())
-                            .related(given.get(0).key().span(), "the other one"));
+                            .related(given.get(0).key().span(), "conflicts with this"));
         } else if (given.isEmpty() && rule.required()) {
             problems.add(
                     Diagnostic.error(
                                     YamlErrorCode.MISSING_KEY,
                                     "one of " + listed(names) + " is missing",
                                     mapping.span())
-                            .label("one of them must be given here"));
+                            .label("one of them is required"));
         }
     }
 

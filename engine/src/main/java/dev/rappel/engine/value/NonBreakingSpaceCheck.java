@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds a no-break space and its like after a key's colon, as text that was copied from a web page
- * has them: it looks like a space, and YAML takes it for a letter.
+ * Detects a non-breaking or other Unicode space after a key's colon, common in text pasted from a
+ * web page. YAML does not treat it as whitespace.
  */
 final class NonBreakingSpaceCheck {
     private static final Pattern AFTER_COLON =
@@ -17,7 +17,7 @@ final class NonBreakingSpaceCheck {
 
     private NonBreakingSpaceCheck() {}
 
-    /** A warning where a text looks like a key with its value. */
+    /** Returns a warning if the text looks like a key and value separated by such a space. */
     static Optional<Diagnostic> afterColon(SourceSpan text) {
         Matcher key = AFTER_COLON.matcher(text.text());
         if (!key.matches()) {
@@ -27,10 +27,10 @@ final class NonBreakingSpaceCheck {
         return Optional.of(
                 Diagnostic.warning(
                                 YamlErrorCode.NO_SPACE_AFTER_COLON,
-                                "the blank after this `:` is not a space",
+                                "the character after this `:` is not an ASCII space",
                                 text.part(key.start(1) - 1, key.end(1)))
-                        .label(code + " looks like one")
-                        .note("YAML takes it for a letter, and all of this for one text")
-                        .help("replace it by a space; a text that is meant so stands in quotes"));
+                        .label(code + " only looks like one")
+                        .note("YAML does not treat it as whitespace, so all of this is one string")
+                        .help("replace it with a space, or quote the string if this is intended"));
     }
 }

@@ -7,21 +7,20 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Arguments that were checked as far as they are known: names, and the types of all values that are
- * not templates. What is deferred is known once its templates are filled in.
+ * Arguments whose names and constant values have been validated. Templated values are validated
+ * once rendered.
  *
- * @param schema what they were checked against
- * @param node as they stand in the file
- * @param deferred the scalars that are known later, with the type that each must have then
+ * @param schema the schema they were checked against
+ * @param node the arguments as written
+ * @param deferred the templated scalars and their expected types
  */
 public record PartlyCheckedArguments<R extends Record>(
         RecordSchema<R> schema, YamlNode node, List<Deferred> deferred) {
     /**
-     * A scalar whose value is known later.
+     * A scalar whose value is known only after rendering.
      *
-     * @param path the argument's name, and names and positions within it: {@code env.PATH}, {@code
-     *     hosts[2]}
-     * @param type the type that is expected of the whole of it
+     * @param path its path within the arguments, such as {@code env.PATH} or {@code hosts[2]}
+     * @param type the expected type of the rendered value
      */
     public record Deferred(String path, YamlNode.Scalar scalar, ValueType type) {}
 
@@ -30,9 +29,8 @@ public record PartlyCheckedArguments<R extends Record>(
     }
 
     /**
-     * The record, after each deferred scalar was replaced by what it came to; make that node with
-     * {@link YamlNodes#of}. Empty when a value that is known now does not fit, which is then a
-     * problem at the place of its template.
+     * Builds the record after replacing each deferred scalar with its rendered node (see {@link
+     * YamlNodes#of}). If a rendered value is invalid, reports it at its template and returns empty.
      */
     public Optional<R> complete(
             Function<YamlNode.Scalar, YamlNode> rendered, DiagnosticCollector problems) {
@@ -45,7 +43,7 @@ public record PartlyCheckedArguments<R extends Record>(
         return list.stream().anyMatch(s -> s.equals(scalar));
     }
 
-    /** The record of arguments that are all known. */
+    /** Builds the record from arguments without templates. */
     Optional<R> record(DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
         Optional<Value> value =
@@ -61,13 +59,13 @@ public record PartlyCheckedArguments<R extends Record>(
             problems.add(
                     Diagnostic.error(
                             YamlErrorCode.OUT_OF_RANGE,
-                            reason == null ? "these values do not go together" : reason,
+                            reason == null ? "these values are incompatible" : reason,
                             node.span()));
             return Optional.empty();
         }
     }
 
-    /** The texts of all secrets in here, to be masked wherever text is shown. */
+    /** Returns the secret strings in the arguments, for masking. */
     public List<String> secrets() {
         return YamlNodes.scalars(node)
                 .filter(YamlNode.Scalar::secret)

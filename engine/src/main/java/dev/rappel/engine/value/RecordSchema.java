@@ -18,32 +18,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The declaration of a mapping by the record that it is decoded to: the one place for names, types,
- * defaults, documentation and examples of arguments. The decoder, the messages, the manual and the
- * JSON Schema all read it here.
+ * Describes a mapping by the Java record it decodes to. The record is the single source of argument
+ * names, types, defaults, documentation and examples for the decoder, diagnostics, the manual and
+ * the JSON Schema.
  *
  * <p>Components may be {@code String}, {@code int}, {@code long}, {@code double}, {@code boolean},
  * {@link VersionNumber}, {@link java.time.Duration}, {@link DataSize}, {@link FileMode}, {@link
  * java.nio.file.Path}, {@link Value} (anything), {@link Value.Secret}, enums, records, and {@code
  * Optional}, {@code List} and {@code Map<String, …>} of these. {@code retryDelay} is written {@code
- * retry_delay}. A component is required unless it is Optional or has a {@link DefaultValue}. Those
- * of a record that is {@link FlattenedRecord} stand beside the others.
+ * retry_delay}. A component is required unless it is Optional or has a {@link DefaultValue}. The
+ * components of a {@link FlattenedRecord} are inlined.
  *
- * <p>A record's compact constructor may refuse values with an {@link IllegalArgumentException}; its
- * message is shown to the user as the reason.
+ * <p>A record's compact constructor may reject values with an {@link IllegalArgumentException},
+ * whose message is shown to the user.
  */
 public final class RecordSchema<R extends Record> {
     /**
      * One argument.
      *
-     * @param name as it is written in a playbook
-     * @param type what it takes
-     * @param required whether it must be given
-     * @param defaultText the value when it is left out, as it would be written; empty if there is
-     *     none
-     * @param doc a sentence on what it is for
-     * @param example as it would be written; empty if there is none
-     * @param variable which variable gives the value when it is left out; empty if none does
+     * @param name the name used in playbooks
+     * @param defaultText the default value in playbook syntax, if any
+     * @param doc a one-sentence description
+     * @param example an example in playbook syntax, if any
+     * @param variable the variable that supplies the value when the argument is omitted, if any
      */
     public record Component(
             String name,
@@ -54,7 +51,7 @@ public final class RecordSchema<R extends Record> {
             Optional<String> example,
             Optional<String> variable) {}
 
-    /** The parts that a component of the record is made of. */
+    /** A record component: a single argument or a flattened record. */
     private sealed interface Part {
         record Own(String name) implements Part {}
 
@@ -104,7 +101,6 @@ public final class RecordSchema<R extends Record> {
         }
     }
 
-    /** Declares a record. */
     public static <R extends Record> RecordSchema<R> of(Class<R> record) {
         return new RecordSchema<>(record);
     }
@@ -130,8 +126,8 @@ public final class RecordSchema<R extends Record> {
     }
 
     /**
-     * Reads every default and example; a wrong one is a mistake of ours and throws. For the tests
-     * of whoever declares records: a command has no time for what it does not use.
+     * Parses every default and example, throwing if one is invalid. Meant for tests; at run time
+     * defaults are parsed lazily to keep startup fast.
      */
     public void check() {
         for (Component component : components.values()) {
@@ -151,7 +147,7 @@ public final class RecordSchema<R extends Record> {
                                 record.getName()
                                         + ": `"
                                         + text
-                                        + "` is no value for "
+                                        + "` is not a valid value for "
                                         + component.name
                                         + ": "
                                         + problems.sorted()));
@@ -176,12 +172,12 @@ public final class RecordSchema<R extends Record> {
         return Optional.ofNullable(components.get(name));
     }
 
-    /** The declaration of an argument, for readers of further annotations. */
+    /** Returns an argument's record component, for reading other annotations. */
     public RecordComponent declared(Component component) {
         return Objects.requireNonNull(declared.get(component.name));
     }
 
-    /** The sentence on the record itself; empty where there is none. */
+    /** The record's {@link Doc} text, or an empty string. */
     public String doc() {
         return Optional.ofNullable(record.getAnnotation(Doc.class)).map(Doc::value).orElse("");
     }
@@ -209,14 +205,14 @@ public final class RecordSchema<R extends Record> {
         return shape;
     }
 
-    /** Decodes a mapping of which everything is known; empty when there is a problem in it. */
+    /** Decodes a mapping without templates; empty if an error was reported. */
     public Optional<R> decode(YamlNode node, DiagnosticCollector problems) {
         return new PartlyCheckedArguments<>(this, node, List.of()).record(problems);
     }
 
     /**
-     * Checks a mapping of which some scalars are known later, because they are templates: names,
-     * what is required, and every value that is known now. Empty when there is a problem in it.
+     * Validates the names, required arguments and constant values of a mapping that may contain
+     * templates; empty if an error was reported.
      */
     public Optional<PartlyCheckedArguments<R>> bind(
             YamlNode node, Predicate<YamlNode.Scalar> later, DiagnosticCollector problems) {
@@ -246,9 +242,9 @@ public final class RecordSchema<R extends Record> {
             if (e.getCause() instanceof IllegalArgumentException refused) {
                 throw refused;
             }
-            throw new IllegalStateException(record + " cannot be made", e.getCause());
+            throw new IllegalStateException(record + " cannot be constructed", e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(record + " cannot be made", e);
+            throw new IllegalStateException(record + " cannot be constructed", e);
         }
     }
 }

@@ -8,21 +8,20 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A scalar as a value of the type that its place expects, decided by how it is written: {@code
- * 3.10} is a version, a text or a decimal, as needed. A number or a boolean in quotes is taken too,
- * because that is what a template gives.
+ * Converts a scalar's text to the expected type: {@code 3.10} can be a version, a string or a
+ * decimal. Quoted numbers and booleans are accepted, because templates render to strings.
  */
 sealed interface ScalarConverter {
     record Done(Value value) implements ScalarConverter {}
 
     /**
-     * @param label what the carets say
-     * @param help how to write it
+     * @param label the text next to the carets
+     * @param help hints on the correct syntax
      */
     record Wrong(DiagnosticCode code, String title, String label, List<String> help)
             implements ScalarConverter {}
 
-    /** Converts a scalar that is not a secret, or whose secret is in good hands. */
+    /** Converts a scalar. The caller must wrap the result if the scalar is marked secret. */
     static ScalarConverter of(YamlNode.Scalar scalar, ValueType type) {
         String text = scalar.text();
         boolean plain = scalar.style() == YamlNode.Style.PLAIN;
@@ -66,13 +65,13 @@ sealed interface ScalarConverter {
                             DurationText.parse(text).map(d -> new Value.Time(d, text)),
                             type,
                             scalar,
-                            bare(text) ? List.of("say the unit: `" + text + "s`") : List.of());
+                            bare(text) ? List.of("add a unit: `" + text + "s`") : List.of());
             case SIZE ->
                     parsed(
                             DataSize.parse(text),
                             type,
                             scalar,
-                            bare(text) ? List.of("say the unit: `" + text + "MB`") : List.of());
+                            bare(text) ? List.of("add a unit: `" + text + "MB`") : List.of());
             case MODE ->
                     parsed(
                             FileMode.parse(text),
@@ -91,7 +90,7 @@ sealed interface ScalarConverter {
         };
     }
 
-    /** Only for who is told of it: most scalars are what they should be. */
+    /** Describes a scalar for an error message; computed only on failure. */
     private static String shown(YamlNode.Scalar scalar) {
         return scalar.secret()
                 ? "a secret"
@@ -111,13 +110,13 @@ sealed interface ScalarConverter {
             help =
                     List.of(
                             text.isEmpty()
-                                    ? "write \"\" for an empty text"
-                                    : "write \"" + text + "\" if the word itself is meant");
+                                    ? "write \"\" for an empty string"
+                                    : "write \"" + text + "\" if you mean the string");
         }
         return new Wrong(
                 YamlErrorCode.NOTHING_WRITTEN,
-                "expected " + TypeNames.name(type) + ", but there is nothing",
-                text.isEmpty() ? "nothing is written here" : "`" + text + "` means nothing",
+                "expected " + TypeNames.name(type) + ", found no value",
+                text.isEmpty() ? "the value is missing" : "`" + text + "` means null",
                 help);
     }
 
@@ -150,7 +149,7 @@ sealed interface ScalarConverter {
     }
 
     private static String howTo(ValueType type) {
-        return TypeNames.example(type).map(e -> "write it like " + e).orElse("");
+        return TypeNames.example(type).map(e -> "for example: " + e).orElse("");
     }
 
     private static ScalarConverter parsed(

@@ -5,19 +5,19 @@ import dev.rappel.engine.text.SourceText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the place in the file of a part of a scalar's text, for mistakes inside of expressions and
+ * Maps a range of a scalar's text to its location in the file, for errors inside expressions and
  * templates.
  *
- * <p>The scalar is read again from the file while the place of each character is noted. When that
- * reading does not give the very text of the scalar (a computed value, an escape or a folding that
- * is not known here), the whole scalar is the place: never a wrong one.
+ * <p>Re-parses the scalar from the source while recording the offset of each character. If that
+ * does not reproduce the scalar's text (a computed value, or an unsupported escape or folding),
+ * falls back to the span of the whole scalar.
  */
 public final class ScalarPositions {
     private ScalarPositions() {}
 
     /**
-     * The place of the characters from {@code from} up to but without {@code to}, UTF-16 offsets
-     * into {@link YamlNode.Scalar#text}; offsets outside of the text count as its ends.
+     * Returns the location of the range from {@code from} to {@code to}, exclusive. Both are UTF-16
+     * offsets into {@link YamlNode.Scalar#text} and are clamped to its bounds.
      */
     public static SourceSpan within(YamlNode.Scalar scalar, int from, int to) {
         int[] places = places(scalar);
@@ -28,7 +28,7 @@ public final class ScalarPositions {
         int start = Math.clamp(from, 0, length);
         int end = Math.clamp(to, start, length);
         int first = places[start];
-        // One past the last character itself, not up to the next one: a fold may lie between.
+        // End just after the last character, not at the next one: a line fold may separate them.
         int last = end > start ? Math.max(places[end - 1] + 1, first) : first;
         if (end > start && places[end] > last && !isBlank(scalar, last, places[end])) {
             last = places[end];
@@ -51,7 +51,7 @@ public final class ScalarPositions {
             case SINGLE_QUOTED, DOUBLE_QUOTED -> {
                 char quote = scalar.style() == YamlNode.Style.SINGLE_QUOTED ? '\'' : '"';
                 if (end - start < 2 || source.text().charAt(start) != quote) {
-                    // Text by its tag, or a value that was computed.
+                    // Not actually quoted: a tagged string or a computed value.
                     reading.flow(start, end, '\0');
                 } else {
                     reading.flow(start + 1, end - 1, quote);
@@ -65,7 +65,7 @@ public final class ScalarPositions {
         return reading.finish(scalar.text());
     }
 
-    /** Reads a scalar's characters again, and where each of them stands. */
+    /** Re-parses a scalar and records the source offset of each character. */
     private static final class Reading {
         private final String file;
         private final StringBuilder text = new StringBuilder();
@@ -93,7 +93,7 @@ public final class ScalarPositions {
             return places;
         }
 
-        /** Plain and quoted scalars: line breaks with the blanks around them are folded. */
+        /** Parses a plain or quoted scalar, folding line breaks and the whitespace around them. */
         void flow(int from, int to, char quote) {
             int i = from;
             while (i < to) {
@@ -172,7 +172,10 @@ public final class ScalarPositions {
             }
         }
 
-        /** Literal and folded scalars: each line without the indentation of the first. */
+        /**
+         * Parses a literal or folded scalar, stripping the first line's indentation from every
+         * line.
+         */
         void block(SourceText source, int start, int to, boolean folded, String expected) {
             int first = source.line(start) + 1;
             int last = source.line(Math.max(start, to));
@@ -191,7 +194,8 @@ public final class ScalarPositions {
                 }
                 int next = text.length();
                 if (next < expected.length()) {
-                    // A fold turns the break into a blank; what is true is read off the text.
+                    // Folding may turn the line break into a space; the expected text shows whether
+                    // it did.
                     char shown = expected.charAt(next);
                     boolean fold = folded && shown == ' ';
                     if (fold || shown == '\n') {

@@ -2,7 +2,7 @@ package dev.rappel.engine.value;
 
 import java.util.function.Consumer;
 
-/** The texts in values that are secret, for whoever must mask them. */
+/** Extracts the secret strings from values, for masking. */
 public final class SecretTexts {
     private SecretTexts() {}
 
@@ -16,7 +16,7 @@ public final class SecretTexts {
         };
     }
 
-    /** Tells the texts of all secrets in a value. */
+    /** Passes every secret string in a value to {@code mask}. */
     public static void tell(Value value, Consumer<String> mask) {
         switch (value) {
             case Value.Secret secret -> tellAll(secret.reveal(), mask);
@@ -26,10 +26,10 @@ public final class SecretTexts {
         }
     }
 
-    /** Tells the texts of a value that is secret as a whole. */
+    /** Passes every string in a value to {@code mask}, treating the whole value as secret. */
     public static void tellAll(Value value, Consumer<String> mask) {
         switch (value) {
-            // There are only two of them: masking each `true` would hide the text, not the secret.
+            // Masking every `true` would garble the output without protecting the secret.
             case Value.Bool _, Value.Nothing _ -> {}
             case Value.Scalar scalar -> mask.accept(scalar.written());
             case Value.Secret secret -> tellAll(secret.reveal(), mask);

@@ -7,11 +7,11 @@ import dev.rappel.engine.text.SourceText;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The YAML tags that mean something here; all others are refused by name. */
+/** Interprets the supported YAML tags and rejects all others. */
 final class SupportedYamlTags {
     private static final String CORE = "tag:yaml.org,2002:";
 
-    /** Tags that say what a value is anyway; on the right kind of node they change nothing. */
+    /** Tags that are redundant on the matching kind of node. */
     private static final Set<String> HARMLESS = Set.of(CORE + "map", CORE + "seq");
 
     private SupportedYamlTags() {}
@@ -19,7 +19,7 @@ final class SupportedYamlTags {
     /** The effect of a tag on a value and all values in it. */
     record Marks(boolean secret, boolean verbatim) {}
 
-    /** Whether a plain scalar is text by its tag. */
+    /** Whether the tag forces a plain scalar to be a string. */
     static boolean isText(@Nullable String tag) {
         return tag != null && (tag.equals("!") || tag.equals(CORE + "str"));
     }
@@ -70,14 +70,14 @@ final class SupportedYamlTags {
         Diagnostic refused =
                 Diagnostic.error(
                                 YamlErrorCode.TAG,
-                                "the tag `" + UntypedDecoder.shorten(shown) + "` is not known",
+                                "the tag `" + UntypedDecoder.shorten(shown) + "` is not supported",
                                 span)
-                        .note("known are `!secret`, `!unsafe` and `!!str`");
+                        .note("supported tags: `!secret`, `!unsafe` and `!!str`");
         if (shown.startsWith("!!python/") || shown.startsWith("!!java") || shown.contains(".")) {
-            return refused.note("a tag never makes an object of a class here");
+            return refused.note("Rappel never instantiates classes from tags");
         }
         return tag.startsWith(CORE)
-                ? refused.help("remove it: what a value is follows from where it stands")
-                : refused.help("if the text begins with `!`, quote it");
+                ? refused.help("remove it: the type of a value is determined by where it is used")
+                : refused.help("if this is a string that begins with `!`, quote it");
     }
 }

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Hides what is probably secret in a text that could not be parsed, so that the line shown with the
- * syntax error does not show it: what follows a {@code !secret} or a key that is called a password,
- * to the end of that line and in the lines below that are indented deeper. In a text that can be
- * parsed only the mark counts; here nothing else is known.
+ * Masks likely secrets in a file that failed to parse, so that the syntax error's excerpt does not
+ * leak them. Hides everything after {@code !secret} or a password-like key, to the end of the line
+ * and in the indented lines below. This heuristic is not used for files that parse, where the tag
+ * is authoritative.
  */
 final class SyntaxErrorMasking {
     private static final Pattern MARK =
@@ -39,7 +39,7 @@ final class SyntaxErrorMasking {
         }
     }
 
-    /** Whether a line has something in it that {@link #hide} would hide. */
+    /** Whether {@link #hide} would mask part of this line. */
     static boolean isIn(String line) {
         return MARK.matcher(line).find();
     }

@@ -2,15 +2,15 @@ package dev.rappel.engine.value;
 
 import java.util.Optional;
 
-/** Types in the words of messages and of the manual. */
+/** Describes types in messages and the manual. */
 public final class TypeNames {
     private TypeNames() {}
 
-    /** The name with its article: {@code a text}, {@code a list of whole numbers}. */
+    /** Returns the name with its article: {@code a string}, {@code a list of integers}. */
     public static String name(ValueType type) {
         return switch (type) {
-            case ValueType.Simple.TEXT -> "a text";
-            case ValueType.Simple.WHOLE -> "a whole number";
+            case ValueType.Simple.TEXT -> "a string";
+            case ValueType.Simple.WHOLE -> "an integer";
             case ValueType.Simple.DECIMAL -> "a number";
             case ValueType.Simple.BOOL -> "a boolean";
             case ValueType.Simple.VERSION -> "a version";
@@ -18,7 +18,7 @@ public final class TypeNames {
             case ValueType.Simple.SIZE -> "a size";
             case ValueType.Simple.MODE -> "a file mode";
             case ValueType.Simple.PATH -> "a path";
-            case ValueType.Simple.NOTHING -> "nothing";
+            case ValueType.Simple.NOTHING -> "null";
             case ValueType.Simple.ANY -> "a value";
             case ValueType.Items(ValueType of) -> "a list of " + plural(of);
             case ValueType.Table(ValueType of) -> "a mapping of names to " + plural(of);
@@ -42,14 +42,14 @@ public final class TypeNames {
         return switch (type) {
             case ValueType.Items _ -> "lists";
             case ValueType.Table _, ValueType.Fields _ -> "mappings";
-            case ValueType.Choice(var words) -> "words (" + String.join(", ", words) + ")";
+            case ValueType.Choice(var words) -> "choices (" + String.join(", ", words) + ")";
             case ValueType.Secret(ValueType of) -> "secret " + plural(of);
-            case ValueType.Simple.NOTHING -> "nothings";
-            case ValueType.Simple _ -> name(type).substring(2) + "s";
+            case ValueType.Simple.NOTHING -> "nulls";
+            case ValueType.Simple _ -> name(type).replaceFirst("^an? ", "") + "s";
         };
     }
 
-    /** An example of a value of the type; empty where that says nothing. */
+    /** Returns an example value, or empty if none would be helpful. */
     public static Optional<String> example(ValueType type) {
         return switch (type) {
             case ValueType.Simple.WHOLE -> Optional.of("`3`");
@@ -60,9 +60,8 @@ public final class TypeNames {
             case ValueType.Simple.SIZE -> Optional.of("`25MB` or `4GiB`");
             case ValueType.Simple.MODE -> Optional.of("`0644` or `u=rw,g=r,o=r`");
             case ValueType.Simple.PATH -> Optional.of("`/etc/hosts`");
-            case ValueType.Items _ ->
-                    Optional.of("`[a, b]`, or `- a` and `- b` on lines of their own");
-            case ValueType.Table _ -> Optional.of("`name: value`, one a line, indented");
+            case ValueType.Items _ -> Optional.of("`[a, b]`, or `- a` and `- b` on separate lines");
+            case ValueType.Table _ -> Optional.of("one indented `name: value` per line");
             case ValueType.Simple _, ValueType.Choice _, ValueType.Fields _, ValueType.Secret _ ->
                     Optional.empty();
         };

@@ -10,12 +10,12 @@ import java.util.function.UnaryOperator;
 public final class UntypedDecoder {
     private UntypedDecoder() {}
 
-    /** The value of a node as Ansible would have it; what is marked secret is a secret. */
+    /** Decodes a node as Ansible would, wrapping values marked secret. */
     public static Value fromNode(YamlNode node) {
         return fromNode(node, UntypedDecoder::fromScalar);
     }
 
-    /** The same with another reading of scalars, such as one that fills in templates. */
+    /** Decodes a node with a custom scalar decoder, such as one that renders templates. */
     public static Value fromNode(YamlNode node, Function<YamlNode.Scalar, Value> scalars) {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalars.apply(scalar);
@@ -29,7 +29,7 @@ public final class UntypedDecoder {
         };
     }
 
-    /** The value of one scalar: only a plain one can be anything but text. */
+    /** Decodes a scalar. Only plain scalars can have a non-string type. */
     public static Value fromScalar(YamlNode.Scalar scalar) {
         Value value =
                 scalar.style() == YamlNode.Style.PLAIN
@@ -39,9 +39,8 @@ public final class UntypedDecoder {
     }
 
     /**
-     * The same value with another one in the place of each scalar, secret and nothing in it.
-     *
-     * @param leaf gives that other one
+     * Returns a copy in which each scalar, secret and null is replaced by the result of {@code
+     * leaf}.
      */
     public static Value map(Value value, UnaryOperator<Value> leaf) {
         return switch (value) {
@@ -60,7 +59,7 @@ public final class UntypedDecoder {
     public static String describe(Value value) {
         return switch (value) {
             case Value.Text(String text) ->
-                    text.isEmpty() ? "empty text" : "the text " + quote(text);
+                    text.isEmpty() ? "an empty string" : "the string " + quote(text);
             case Value.Whole whole -> "the number " + shorten(whole.written());
             case Value.Decimal decimal -> "the number " + shorten(decimal.written());
             case Value.Bool bool -> "the boolean " + bool.written();
@@ -70,7 +69,7 @@ public final class UntypedDecoder {
             case FileMode mode -> "the mode " + mode.written();
             case Value.Items _ -> "a list";
             case Value.Fields _ -> "a mapping";
-            case Value.Nothing _ -> "nothing";
+            case Value.Nothing _ -> "null";
             case Value.Secret _ -> "a secret";
         };
     }
@@ -79,7 +78,7 @@ public final class UntypedDecoder {
         return "`" + shorten(text) + "`";
     }
 
-    /** A text as it fits into a message: on one line, and not too long. */
+    /** Collapses a string to one line and truncates it for use in a message. */
     static String shorten(String text) {
         String line = text.strip().replaceAll("\\s+", " ");
         return line.codePointCount(0, line.length()) <= 50

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * A value of a variable, an argument or a fact.
+ * The value of a variable, an argument or a fact.
  *
- * <p>Numbers and booleans keep how they were <em>written</em>, because a file that says {@code
- * 3.10} may mean a version and one that says {@code no} may mean a word: text made from a value
- * uses {@link Scalar#written}, a comparison uses the number.
+ * <p>Numbers and booleans keep their original text, because {@code 3.10} may be meant as a version
+ * and {@code no} as a string. Rendering uses {@link Scalar#written}; comparisons use the parsed
+ * value.
  */
 public sealed interface Value {
-    /** A value that can stand in the middle of a text. */
+    /** A value that can be interpolated into a string. */
     sealed interface Scalar extends Value
             permits Text, Whole, Decimal, Bool, Time, VersionNumber, DataSize, FileMode {
         /** The characters as the user wrote them, without quotes. */
@@ -40,8 +40,8 @@ public sealed interface Value {
         }
 
         /**
-         * Whether this is a whole number of more than 64 bits, such as the number of an account.
-         * Its digits are what counts: two that differ can have the same {@link #number}.
+         * Whether this is an integer that does not fit in a {@code long}, such as an account ID.
+         * Compare such values by their digits: different ones can have the same {@link #number}.
          */
         public boolean isLongWhole() {
             return YamlScalarRules.whole(written)
@@ -56,7 +56,7 @@ public sealed interface Value {
         }
     }
 
-    /** A length of time: {@code 90s}, {@code 1m30s}. */
+    /** A duration such as {@code 90s} or {@code 1m30s}. */
     record Time(Duration duration, String written) implements Scalar {
         public Time(Duration duration) {
             this(duration, DurationText.print(duration));
@@ -77,12 +77,12 @@ public sealed interface Value {
         }
     }
 
-    /** The value of {@code null}, {@code ~} or nothing at all in YAML. */
+    /** YAML's {@code null}, {@code ~} or an empty value. */
     record Nothing() implements Value {}
 
     /**
-     * A value that must not be seen. It prints as {@value #MASK} wherever it is printed; only code
-     * that sends it to where it belongs asks for {@link #reveal}.
+     * A secret value, which always prints as {@value #MASK}. Only code that delivers it to its
+     * destination should call {@link #reveal}.
      */
     final class Secret implements Value {
         public static final String MASK = "••••••";

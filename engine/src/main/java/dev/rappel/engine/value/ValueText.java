@@ -2,9 +2,9 @@ package dev.rappel.engine.value;
 
 import java.util.stream.Collectors;
 
-/** A value in one line, for people. */
+/** Formats values on one line for display. */
 public final class ValueText {
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     private ValueText() {}
 
@@ -17,7 +17,7 @@ public final class ValueText {
 
     private static String line(Value value) {
         String whole = whole(value);
-        return whole.length() <= LONGEST ? whole : whole.substring(0, LONGEST) + " …";
+        return whole.length() <= MAX_LENGTH ? whole : whole.substring(0, MAX_LENGTH) + " …";
     }
 
     private static String whole(Value value) {

@@ -5,20 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/**
- * The type that a place expects or a name has; values are decoded and expressions checked by it.
- */
+/** The type of an argument or variable, used to decode values and check expressions. */
 public sealed interface ValueType {
     enum Simple implements ValueType {
         TEXT,
         WHOLE,
         DECIMAL,
         BOOL,
-        /** {@code 3.6.14}: numbers between dots, compared part by part, never a decimal. */
+        /** {@code 3.6.14}: dot-separated numbers, compared component by component. */
         VERSION,
-        /**
-         * {@code 90s}, {@code 1m30s}; a bare number is refused, because nobody can see its unit.
-         */
+        /** {@code 90s}, {@code 1m30s}; the unit is required. */
         DURATION,
         /** {@code 25MB}, {@code 4GiB}; in bytes. */
         SIZE,
@@ -26,23 +22,23 @@ public sealed interface ValueType {
         MODE,
         PATH,
         NOTHING,
-        /** Not known before it is seen; checks on it wait until then. */
+        /** Unknown until run time, when type checks are applied. */
         ANY
     }
 
     record Items(ValueType of) implements ValueType {}
 
-    /** Any names, all values of one type. */
+    /** A mapping with arbitrary keys and values of one type. */
     record Table(ValueType of) implements ValueType {}
 
-    /** Known names; an open one may have more, of which nothing is known. */
+    /** A mapping with known fields. If open, it may have further fields of unknown type. */
     record Fields(SequencedMap<String, ValueType> fields, boolean open) implements ValueType {
         public Fields {
             fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
         }
     }
 
-    /** One of a few words. */
+    /** One of a fixed set of strings. */
     record Choice(List<String> words) implements ValueType {
         public Choice {
             words = List.copyOf(words);

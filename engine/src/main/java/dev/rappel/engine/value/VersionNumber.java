@@ -7,18 +7,18 @@ import java.util.Optional;
 /**
  * A version number such as {@code 3.6.14} or {@code v3.6.0-rc.1+build.5}.
  *
- * <p>Two versions are compared part by part as numbers, so 3.10 is later than 3.9; parts that are
- * missing count as zero. A pre-release comes before its release, and pre-releases are ordered as
- * Semantic Versioning 2.0.0 section 11 says. What follows {@code +} does not count, and two
- * versions are equal when neither is later.
+ * <p>Components are compared numerically, so 3.10 is later than 3.9; missing components count as
+ * zero. A pre-release precedes its release, and pre-releases are ordered as in Semantic Versioning
+ * 2.0.0, section 11. Build metadata after {@code +} is ignored, and equality is consistent with the
+ * ordering.
  *
- * @param parts the numbers between the dots, at least one
- * @param preRelease what follows {@code -}; empty for a release
- * @param written as the user wrote it
+ * @param parts the numeric components; at least one
+ * @param preRelease the part after {@code -}; empty for a release
+ * @param written the original text
  */
 public record VersionNumber(List<Long> parts, String preRelease, String written)
         implements Value.Scalar, Comparable<VersionNumber> {
-    private static final int MOST_PARTS = 8;
+    private static final int MAX_PARTS = 8;
 
     public VersionNumber {
         if (parts.isEmpty()) {
@@ -27,7 +27,7 @@ public record VersionNumber(List<Long> parts, String preRelease, String written)
         parts = List.copyOf(parts);
     }
 
-    /** Empty for what is no version: no digits, a part that is no number, a stray character. */
+    /** Parses a version; empty if it is malformed. */
     public static Optional<VersionNumber> parse(String written) {
         String rest = written.startsWith("v") ? written.substring(1) : written;
         int plus = rest.indexOf('+');
@@ -53,7 +53,7 @@ public record VersionNumber(List<Long> parts, String preRelease, String written)
             }
             parts.add(Long.parseLong(part));
         }
-        return parts.size() > MOST_PARTS
+        return parts.size() > MAX_PARTS
                 ? Optional.empty()
                 : Optional.of(new VersionNumber(parts, pre, written));
     }
@@ -148,7 +148,7 @@ public record VersionNumber(List<Long> parts, String preRelease, String written)
         while (last > 1 && parts.get(last - 1) == 0) {
             last--;
         }
-        // "1" and "01" are one pre-release number, so the text of it cannot take part.
+        // Pre-releases "1" and "01" are equal, so their text must not affect the hash.
         return parts.subList(0, last).hashCode() * 31 + (preRelease.isEmpty() ? 0 : 1);
     }
 

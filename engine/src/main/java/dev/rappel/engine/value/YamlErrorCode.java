@@ -2,7 +2,7 @@ package dev.rappel.engine.value;
 
 import dev.rappel.engine.text.DiagnosticCode;
 
-/** Mistakes in a YAML document (R0110 to R0139) and in a value of it (R0140 on). */
+/** Error codes for YAML syntax (R0110 to R0139) and values (R0140 and above). */
 public enum YamlErrorCode implements DiagnosticCode {
     YAML_SYNTAX("R0110"),
     TAB_INDENTATION("R0111"),

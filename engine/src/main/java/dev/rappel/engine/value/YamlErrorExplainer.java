@@ -10,9 +10,8 @@ import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * Says in our words what is wrong with a text that is no YAML. The parser names the token at which
- * it gave up; what the writer did is often a line above, so the lines around are looked at for the
- * classics first.
+ * Converts a SnakeYAML parse error to a diagnostic. The parser reports the token where it failed,
+ * but the cause is often on the line above, so nearby lines are checked for common mistakes first.
  */
 final class YamlErrorExplainer {
     private static final Pattern TEMPLATE = Pattern.compile("(?:^|[:\\-] +)(\\{\\{.*)$");
@@ -52,7 +51,7 @@ final class YamlErrorExplainer {
                         YamlErrorCode.UNQUOTED_TEMPLATE,
                         "a value that begins with `{{` must be quoted",
                         span)
-                .label("YAML takes this brace for the start of a mapping")
+                .label("YAML reads this brace as the start of a mapping")
                 .help("write it in quotes: " + quoted(span.text()));
     }
 
@@ -77,10 +76,10 @@ final class YamlErrorExplainer {
             return Optional.of(
                     Diagnostic.error(
                                     YamlErrorCode.ESCAPE,
-                                    "this escape does not exist in double quotes",
+                                    "invalid escape sequence in a double-quoted string",
                                     source.span(from, Math.min(problemAt + 1, length())))
                             .help("a backslash is written `\\\\` in double quotes")
-                            .help("in single quotes a backslash is a backslash"));
+                            .help("in single quotes, a backslash is literal"));
         }
         int before = problemAt - 1;
         while (before > 0 && charAt(before) == ' ') {
@@ -95,8 +94,7 @@ final class YamlErrorExplainer {
                                     source.span(problemAt, lineEnd(problemAt)))
                             .label("the value ended before this")
                             .help(
-                                    "put the whole value into quotes; a `'` inside single quotes is"
-                                            + " written `''`"));
+                                    "quote the whole value; a `'` inside single quotes is written `''`"));
         }
         return Optional.empty();
     }
@@ -126,11 +124,11 @@ final class YamlErrorExplainer {
                 source.lineText(source.line(at)).substring(0, at - lineStart(at)).isBlank();
         return Diagnostic.error(
                         YamlErrorCode.TAB_INDENTATION,
-                        indent ? "a tab as indentation" : "a tab before a value",
+                        indent ? "tab used for indentation" : "tab before a value",
                         source.span(at, end))
                 .label("tab")
-                .note("YAML allows spaces only, because tabs have no agreed width")
-                .help("replace it by spaces: expand -t 2 " + source.name() + " > new-file");
+                .note("YAML allows only spaces, because tabs have no fixed width")
+                .help("replace tabs with spaces: expand -t 2 " + source.name() + " > new-file");
     }
 
     private Optional<Diagnostic> template() {
@@ -162,11 +160,11 @@ final class YamlErrorExplainer {
                                             + rest.substring(0, rest.isEmpty() ? 0 : 1)
                                             + "`",
                                     source.span(at, Math.min(at + 1, length())))
-                            .label("YAML keeps this character for itself")
+                            .label("this character is reserved in YAML")
                             .help(
                                     rest.startsWith("```")
-                                            ? "remove this line: it frames code on a web page"
-                                            : "put the value into quotes: " + quoted(value)));
+                                            ? "remove this line: it is a Markdown code fence"
+                                            : "quote the value: " + quoted(value)));
         }
         return Optional.empty();
     }
@@ -193,7 +191,7 @@ final class YamlErrorExplainer {
                                         "no space after the `:`",
                                         source.span(start + key.start(2), start + key.end(2)))
                                 .label("a space is missing here")
-                                .note("without it, all of this is one text and no key")
+                                .note("without it, this is a single string and not a key")
                                 .help(
                                         "write `"
                                                 + key.group(1)
@@ -214,28 +212,29 @@ final class YamlErrorExplainer {
                 return Optional.of(
                         error(
                                         YamlErrorCode.COLON_IN_VALUE,
-                                        "`: ` inside of a value that is not quoted",
+                                        "`: ` inside an unquoted value",
                                         source.span(problemAt, Math.min(problemAt + 1, length())))
-                                .label("YAML takes this for a second key on the line")
-                                .help("put the value into quotes: " + quoted(value)));
+                                .label("YAML reads this as a second key on the line")
+                                .help("quote the value: " + quoted(value)));
             }
             return Optional.of(
                     above(
                             error(
                                             YamlErrorCode.INDENTATION,
-                                            "a key where none can stand",
+                                            "a key is not allowed here",
                                             source.span(indentEnd(problemAt), problemAt))
-                                    .label("its indentation fits none of the lines above")
-                                    .help("keys of one mapping begin in the same column")));
+                                    .label("its indentation matches none of the lines above")
+                                    .help(
+                                            "keys of the same mapping must start in the same column")));
         }
         return Optional.of(
                 error(
                                 YamlErrorCode.MISSING_COLON,
                                 "a key without `:`",
                                 source.span(contextAt, lineEnd(contextAt)))
-                        .label("taken for a key, because keys stand next to it")
+                        .label("read as a key because it is aligned with other keys")
                         .help(
-                                "write `key: value`; indent it deeper if it belongs to the text above"));
+                                "write `key: value`, or indent it further if it continues the value above"));
     }
 
     private Optional<Diagnostic> brackets() {
@@ -262,21 +261,24 @@ final class YamlErrorExplainer {
                                 source.span(problemAt, Math.min(problemAt + 1, length())))
                         .label("before this")
                         .related(open, "opened here")
-                        .help("a text with brackets or commas in it must be quoted"));
+                        .help("a string that contains brackets or commas must be quoted"));
     }
 
     private Optional<Diagnostic> indentation() {
         SourceSpan here = source.span(problemAt, Math.max(problemAt, lineEnd(problemAt)));
         if (problem.startsWith("sequence entries are not allowed")) {
             return Optional.of(
-                    error(YamlErrorCode.INDENTATION, "a list item where none can stand", here)
-                            .help("put each `- item` on a line of its own, in one column")
-                            .help("if it is a text that begins with `-`, quote it"));
+                    error(YamlErrorCode.INDENTATION, "a list item is not allowed here", here)
+                            .help("put each `- item` on its own line, in the same column")
+                            .help("if this is a string that begins with `-`, quote it"));
         }
         if (problem.startsWith("mapping keys are not allowed")) {
             return Optional.of(
-                    error(YamlErrorCode.RESERVED_CHARACTER, "a `?` where no key can stand", here)
-                            .help("if it is a text that begins with `?`, quote it"));
+                    error(
+                                    YamlErrorCode.RESERVED_CHARACTER,
+                                    "`?` starts a key, which is not allowed here",
+                                    here)
+                            .help("if this is a string that begins with `?`, quote it"));
         }
         if (!problem.startsWith("expected <block end>")
                 && !problem.startsWith("expected '<document start>'")) {
@@ -289,7 +291,7 @@ final class YamlErrorExplainer {
                                     YamlErrorCode.KEY_NOT_TEXT,
                                     "a key is missing",
                                     source.span(problemAt, problemAt + 1))
-                            .label("nothing stands before the `:`"));
+                            .label("expected a key before the `:`"));
         }
         if (c == '}' || c == ']' || c == ',') {
             return Optional.of(
@@ -300,7 +302,10 @@ final class YamlErrorExplainer {
                             .help("remove it, or quote the value that it belongs to"));
         }
         Diagnostic wrong =
-                error(YamlErrorCode.INDENTATION, "this does not fit what stands above it", here)
+                error(
+                                YamlErrorCode.INDENTATION,
+                                "this line does not match the structure above it",
+                                here)
                         .label("in column " + source.column(problemAt));
         if (problem.startsWith("expected <block end>")) {
             String kind = context.contains("mapping") ? "mapping" : "list";
@@ -310,21 +315,24 @@ final class YamlErrorExplainer {
                             "the " + kind + " begins here, in column " + source.column(contextAt));
         }
         return Optional.of(
-                wrong.help("what belongs together begins in the same column; indent with spaces"));
+                wrong.help(
+                        "align sibling keys or items in the same column, and indent with spaces"));
     }
 
-    /** Anchors, aliases, tags and block scalars: characters with a meaning, often not meant. */
+    /**
+     * Explains anchor, alias, tag and block scalar indicators, which are often used by accident.
+     */
     private Optional<Diagnostic> marks() {
         char c = charAt(contextAt);
         if (context.startsWith("while scanning an") && (c == '*' || c == '&')) {
             return Optional.of(
                     error(
                                     YamlErrorCode.RESERVED_CHARACTER,
-                                    "`" + c + "` begins a name here",
+                                    "`" + c + "` is a YAML indicator here",
                                     source.span(contextAt, Math.min(contextAt + 1, length())))
-                            .label(c == '*' ? "taken for an alias" : "taken for an anchor")
+                            .label(c == '*' ? "read as an alias" : "read as an anchor")
                             .help(
-                                    "if it is a text, put it into quotes: "
+                                    "if this is a string, quote it: "
                                             + quoted(
                                                     source.text()
                                                             .substring(
@@ -335,18 +343,18 @@ final class YamlErrorExplainer {
                 || problem.startsWith("found undefined tag handle")) {
             int at = c == '!' ? contextAt : problemAt;
             return Optional.of(
-                    error(YamlErrorCode.TAG, "this is no tag", source.span(at, lineEnd(at)))
-                            .note("known are `!secret`, `!unsafe` and `!!str`")
-                            .help("if the text begins with `!`, quote it"));
+                    error(YamlErrorCode.TAG, "invalid tag", source.span(at, lineEnd(at)))
+                            .note("supported tags: `!secret`, `!unsafe` and `!!str`")
+                            .help("if this is a string that begins with `!`, quote it"));
         }
         if (context.startsWith("while scanning a block scalar")) {
             return Optional.of(
                     error(
                                     YamlErrorCode.YAML_SYNTAX,
-                                    "text on the line of a `|` or `>`",
+                                    "unexpected text after `|` or `>`",
                                     source.span(problemAt, lineEnd(problemAt)))
-                            .label("the text begins on the next line, indented")
-                            .help("if the text itself begins with `|` or `>`, quote it"));
+                            .label("the content must start on the next line, indented")
+                            .help("if this is a string that begins with `|` or `>`, quote it"));
         }
         if (problem.startsWith("expected the node content")) {
             return Optional.of(
@@ -355,12 +363,14 @@ final class YamlErrorExplainer {
                                     "a value is missing",
                                     source.span(problemAt, Math.min(problemAt + 1, length())))
                             .label("before this")
-                            .help("if the text begins with this character, quote it"));
+                            .help("if this is a string that begins with this character, quote it"));
         }
         return Optional.empty();
     }
 
-    /** Adds a note on the line above, where the indentation is measured by that. */
+    /**
+     * Also points at the previous line if it already has a value and so cannot have nested keys.
+     */
     private Diagnostic above(Diagnostic wrong) {
         int[] lines = lines();
         if (lines.length < 2 || !KEY_AND_VALUE.matcher(source.lineText(lines[1])).matches()) {
@@ -370,7 +380,7 @@ final class YamlErrorExplainer {
         String text = source.lineText(lines[1]).stripTrailing();
         int indent = text.length() - text.stripLeading().length();
         return wrong.related(
-                source.span(start + indent, start + text.length()), "this has its value already");
+                source.span(start + indent, start + text.length()), "this key already has a value");
     }
 
     private Diagnostic unknown() {
@@ -378,24 +388,24 @@ final class YamlErrorExplainer {
                 || problem.startsWith("found duplicate YAML")) {
             return error(
                             YamlErrorCode.YAML_SYNTAX,
-                            "a `%YAML` line that is not understood",
+                            "unsupported `%YAML` directive",
                             source.span(problemAt, lineEnd(problemAt)))
                     .help("remove this line: files are read as YAML 1.1");
         }
         return error(
                         YamlErrorCode.YAML_SYNTAX,
-                        context.contains("directive")
-                                ? "a `%` line that is no YAML directive"
-                                : "this cannot be read as YAML",
+                        context.contains("directive") ? "invalid `%` directive" : "invalid YAML",
                         source.span(problemAt, Math.min(problemAt + 1, length())))
-                .help("quote texts that begin with or contain special characters");
+                .help("quote strings that begin with or contain special characters");
     }
 
     private static Diagnostic error(DiagnosticCode code, String title, SourceSpan span) {
         return Diagnostic.error(code, title, span);
     }
 
-    /** The parser's own, where it names one; else the last one before the problem. */
+    /**
+     * Returns the opening bracket that the parser reported, or else the last one before the error.
+     */
     private int bracketBefore(int at) {
         if (charAt(contextAt) == '[' || charAt(contextAt) == '{') {
             return contextAt;
@@ -407,7 +417,7 @@ final class YamlErrorExplainer {
         return Math.max(i, 0);
     }
 
-    /** The line of the problem, the last one before it that is not blank, and the context's. */
+    /** Returns the lines to inspect: the error's, the previous non-blank one, and the context's. */
     private int[] lines() {
         int last = source.line(problemAt);
         int before = last - 1;

@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the entries of one mapping: keys are texts, each stands once, {@code <<} merges. */
+/**
+ * Collects the entries of one mapping, enforcing unique string keys and applying {@code <<} merges.
+ */
 final class YamlMappingBuilder {
     private final YamlReader.Dialect dialect;
     private final DiagnosticCollector problems;
@@ -20,8 +22,8 @@ final class YamlMappingBuilder {
     }
 
     /**
-     * @param plain whether the key stands there without quotes and is no alias
-     * @param reported whether a mistake in this very key has been found already
+     * @param plain whether the key is unquoted and not an alias
+     * @param reported whether an error was already reported for this key
      */
     void add(YamlNode key, boolean plain, YamlNode value, boolean reported) {
         if (!(key instanceof YamlNode.Scalar scalar)) {
@@ -38,12 +40,12 @@ final class YamlMappingBuilder {
             if (!reported) {
                 problems.add(
                         Diagnostic.error(YamlErrorCode.KEY_NOT_TEXT, "a key is missing", key.span())
-                                .label("nothing stands before the `:`"));
+                                .label("expected a key before the `:`"));
             }
             return;
         }
         YamlNode.Entry first = own.get(scalar.text());
-        // The last value counts, as in Ansible, where somebody goes on in spite of the mistake.
+        // If the caller continues despite the error, the last value wins, as in Ansible.
         own.put(scalar.text(), new YamlNode.Entry(first == null ? scalar : first.key(), value));
         if (first != null) {
             problems.add(
@@ -51,22 +53,22 @@ final class YamlMappingBuilder {
                                     YamlErrorCode.DUPLICATE_KEY,
                                     "`"
                                             + UntypedDecoder.shorten(scalar.text())
-                                            + "` stands twice in one mapping",
+                                            + "` appears twice in this mapping",
                                     key.span())
-                            .label("again here")
-                            .related(first.key().span(), "first here")
+                            .label("duplicate key")
+                            .related(first.key().span(), "first defined here")
                             .help("keep one of the two"));
         }
     }
 
     private static Diagnostic notText(YamlNode key) {
         String kind = key instanceof YamlNode.Mapping ? "a mapping" : "a list";
-        return Diagnostic.error(YamlErrorCode.KEY_NOT_TEXT, "a key is " + kind, key.span())
-                .label("a key must be a text")
-                .help("if it is a text that begins with a bracket, quote it");
+        return Diagnostic.error(YamlErrorCode.KEY_NOT_TEXT, "a key cannot be " + kind, key.span())
+                .label("a key must be a string")
+                .help("if this is a string that begins with a bracket, quote it");
     }
 
-    /** The first mapping that has a key wins; what stands in the mapping itself beats all. */
+    /** Applies a merge key. Earlier sources win, and the mapping's own keys override them all. */
     private void merge(YamlNode.Scalar key, YamlNode value) {
         if (dialect == YamlReader.Dialect.PLAYBOOK) {
             problems.add(
@@ -74,8 +76,8 @@ final class YamlMappingBuilder {
                                     YamlErrorCode.MERGE_KEY,
                                     "merge keys are not allowed in a playbook",
                                     key.span())
-                            .note("what a task does must be seen where the task stands")
-                            .help("write the keys out; files of `vars_files` may have merge keys"));
+                            .note("a task must be readable without looking elsewhere")
+                            .help("write the keys out; merge keys are allowed in `vars_files`"));
             return;
         }
         List<YamlNode> sources =

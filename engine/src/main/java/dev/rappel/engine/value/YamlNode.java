@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A YAML document as it stands in the file: what was written and where, not yet what it means. Keys
- * are unique within a mapping, aliases are resolved, and no node contains itself: the reader has
- * seen to that.
+ * An undecoded YAML node with its source location. The reader guarantees that keys are unique
+ * within a mapping, aliases are resolved, and there are no cycles.
  */
 public sealed interface YamlNode {
     SourceSpan span();
 
-    /** The style of a scalar; only a plain one can be anything but text. */
+    /** The style of a scalar. Only plain scalars can have a non-string type. */
     enum Style {
         PLAIN,
         SINGLE_QUOTED,
@@ -26,8 +25,7 @@ public sealed interface YamlNode {
      *
      * @param text its characters, unescaped and unfolded
      * @param secret whether it is marked {@code !secret}
-     * @param verbatim whether it is marked {@code !unsafe}: text to be taken as it is, in which
-     *     braces mean nothing
+     * @param verbatim whether it is marked {@code !unsafe} and so is never treated as a template
      */
     record Scalar(String text, Style style, boolean secret, boolean verbatim, SourceSpan span)
             implements YamlNode {

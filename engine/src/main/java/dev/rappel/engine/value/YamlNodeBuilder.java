@@ -19,9 +19,11 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.Parser;
 
-/** Makes nodes of parser events, within limits; its recursion is as deep as the depth limit. */
+/**
+ * Builds nodes from parser events and enforces size limits. The depth limit bounds its recursion.
+ */
 final class YamlNodeBuilder {
-    /** Ends the reading of a document that is over a limit. */
+    /** Aborts reading a document that exceeds a limit. */
     static final class Refused extends RuntimeException {
         private static final long serialVersionUID = 1L;
         private final transient Diagnostic diagnostic;
@@ -36,10 +38,10 @@ final class YamlNodeBuilder {
         }
     }
 
-    /** The node of an anchor; none as long as it is still being built. */
+    /** An anchor's node, which is null while it is being built. */
     private record Anchored(SourceSpan span, @Nullable YamlNode node, long values) {}
 
-    /** A node, and how many values it has with all aliases in it counted in full. */
+    /** A node and its number of values, with aliases expanded. */
     private record Built(YamlNode node, long values) {}
 
     private final SourceText source;
@@ -75,7 +77,7 @@ final class YamlNodeBuilder {
         return event;
     }
 
-    /** The end of the last event: where a failure without a position must be near. */
+    /** The end offset of the last event, used to locate errors that have no position. */
     int reached() {
         return reached;
     }
@@ -131,15 +133,15 @@ final class YamlNodeBuilder {
                                     YamlErrorCode.UNKNOWN_ALIAS,
                                     "no `&"
                                             + UntypedDecoder.shorten(event.getAnchor())
-                                            + "` stands above this alias",
+                                            + "` is defined before this alias",
                                     span)
-                            .label("refers to nothing");
+                            .label("undefined alias");
             problems.add(
                     DidYouMean.question(event.getAnchor(), anchors.keySet())
                             .map(unknown::help)
                             .orElse(
                                     unknown.help(
-                                            "if it is a text that begins with `*`, quote it: \"*"
+                                            "if this is a string that begins with `*`, quote it: \"*"
                                                     + UntypedDecoder.shorten(event.getAnchor())
                                                     + "\"")));
             return new Built(missing, 1);
@@ -153,7 +155,7 @@ final class YamlNodeBuilder {
                                             + UntypedDecoder.shorten(event.getAnchor())
                                             + "` contains itself",
                                     span)
-                            .label("this alias stands inside of what it refers to")
+                            .label("this alias is inside the value it refers to")
                             .related(target.span, "which begins here"));
             return new Built(missing, 1);
         }
@@ -162,7 +164,7 @@ final class YamlNodeBuilder {
                     YamlErrorCode.TOO_MANY_ALIASES,
                     "more than " + dialect.aliases + " aliases",
                     span,
-                    "documents that grow without end when they are read are made of aliases");
+                    "the limit protects against documents that expand exponentially");
         }
         values += target.values;
         checkValues(values, span);
@@ -194,13 +196,12 @@ final class YamlNodeBuilder {
                                     YamlErrorCode.EMPTY_ANCHOR,
                                     "`&"
                                             + UntypedDecoder.shorten(event.getAnchor())
-                                            + "` names nothing",
+                                            + "` has no value",
                                     source.span(offsets.start(event), start))
                             .label("nothing follows this anchor, so the value is null")
                             .note("`&name` gives a name to the value after it")
                             .help(
-                                    "indent the value below it, remove the anchor, or quote it if"
-                                            + " it is a text: \"&"
+                                    "indent the value under it, remove the anchor, or quote it if it is a string: \"&"
                                             + event.getAnchor()
                                             + "\""));
         }
@@ -273,7 +274,7 @@ final class YamlNodeBuilder {
                     YamlErrorCode.TOO_DEEP,
                     "nested deeper than " + YamlReader.DEEPEST + " levels",
                     source.span(start, start),
-                    "no playbook or inventory needs that; a broken or hostile generator may");
+                    "the file may come from a broken or malicious generator");
         }
         if (event.getAnchor() != null) {
             anchors.put(event.getAnchor(), new Anchored(source.span(start, start), null, 0));
@@ -288,7 +289,7 @@ final class YamlNodeBuilder {
                 : trimmed(start, Math.max(start, offsets.start(last)));
     }
 
-    /** The end without white space and comment lines, which the parser counts in. */
+    /** Returns the end offset without the trailing whitespace that the parser includes. */
     private int trimmed(int start, int end) {
         int last = end;
         while (last > start && Character.isWhitespace(source.text().charAt(last - 1))) {
@@ -297,7 +298,7 @@ final class YamlNodeBuilder {
         return last;
     }
 
-    /** The beginning of a value itself, behind its anchor and its tag. */
+    /** Returns the start of the value, after its anchor and tag. */
     private int contentStart(NodeEvent event, boolean tagged) {
         int at = offsets.start(event);
         if (event.getAnchor() == null && !tagged) {

@@ -6,13 +6,16 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Walks over nodes, and nodes made of values, so that both are decoded by the same code. */
+/**
+ * Traverses nodes and converts values to nodes, so that computed and written values share one
+ * decoder.
+ */
 public final class YamlNodes {
     private YamlNodes() {}
 
     /**
-     * The same node with each scalar replaced; how an argument's templates are filled in before it
-     * is decoded.
+     * Returns a copy with each scalar replaced. Used to render an argument's templates before
+     * decoding.
      */
     public static YamlNode replace(YamlNode node, Function<YamlNode.Scalar, YamlNode> by) {
         return switch (node) {
@@ -28,7 +31,7 @@ public final class YamlNodes {
         };
     }
 
-    /** All scalars in a node that are values, in the order of the file. */
+    /** Returns all scalars other than keys, in file order. */
     public static Stream<YamlNode.Scalar> scalars(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar -> Stream.of(scalar);
@@ -39,7 +42,7 @@ public final class YamlNodes {
         };
     }
 
-    /** A node for a value that was computed, at the place that the computation stands at. */
+    /** Converts a computed value to a node at the given location. */
     public static YamlNode of(Value value, SourceSpan at) {
         return of(value, false, at);
     }

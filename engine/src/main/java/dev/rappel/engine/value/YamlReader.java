@@ -20,24 +20,24 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
 
 /**
- * Reads YAML 1.1, as Ansible does, to {@link YamlNode}s with positions.
+ * Reads YAML 1.1, as Ansible does, into {@link YamlNode}s with positions.
  *
- * <p>SnakeYAML is asked for its events only: nothing is composed, resolved or constructed by it, no
- * tag names a class, and its parser keeps its state on the heap, so that no document can overflow
- * the stack. Whatever it throws becomes a diagnostic in our words.
+ * <p>Uses only SnakeYAML's event parser: the library composes, resolves and constructs nothing, no
+ * tag can name a class, and parser state is on the heap, so no document can overflow the stack. Its
+ * exceptions become diagnostics.
  *
- * <p>What cannot be parsed gives no node. A mistake that leaves the rest readable (a key twice, a
- * tag that is refused) is an error in {@code problems} and still gives a node, so that all mistakes
- * of a file can be shown at once: ask {@link DiagnosticCollector#hasErrors} before acting on it.
+ * <p>Unparsable input yields no node. A recoverable error, such as a duplicate key or an
+ * unsupported tag, is added to {@code problems} and still yields a node so that all errors can be
+ * shown at once; check {@link DiagnosticCollector#hasErrors} before using it.
  */
 public final class YamlReader {
     /** The purpose of a file, which decides what it may contain. */
     public enum Dialect {
-        /** Merge keys are refused, an empty file is an error. */
+        /** Merge keys and empty files are errors. */
         PLAYBOOK(50),
         /**
-         * Inventories and variable files, which people have from Ansible: merge keys are allowed,
-         * an empty file is an empty value, and each host may refer to a shared mapping.
+         * Inventories and variable files, which often come from Ansible: merge keys are allowed, an
+         * empty file is null, and the alias limit lets every host refer to a shared mapping.
          */
         VARIABLES(100_000);
 
@@ -48,19 +48,19 @@ public final class YamlReader {
         }
     }
 
-    /** The most values of a document, every alias counted with all it stands for. */
+    /** The maximum number of values in a document, with aliases expanded. */
     static final int MOST_VALUES = 1_000_000;
 
-    /** The greatest depth of collections within each other. */
+    /** The maximum nesting depth of collections. */
     static final int DEEPEST = 50;
 
     static {
-        // JSON may have it, and PyYAML reads it; the map is SnakeYAML's place for more escapes.
+        // JSON and PyYAML accept an escaped slash; this map is how SnakeYAML is extended.
         ScannerImpl.ESCAPE_REPLACEMENTS.put('/', "/");
     }
 
-    /** The most characters that are read again and again because of tabs. */
-    private static final long MOST_READ = 50_000_000;
+    /** The maximum total number of characters re-parsed while replacing tabs. */
+    private static final long MAX_REPARSED_CHARS = 50_000_000;
 
     private YamlReader() {}
 
@@ -69,13 +69,13 @@ public final class YamlReader {
         return read(source, Dialect.PLAYBOOK, problems);
     }
 
-    /** Reads a file that must hold one document. */
+    /** Reads a file that must contain exactly one document. */
     public static Optional<YamlNode> read(
             SourceText source, Dialect dialect, DiagnosticCollector problems) {
         return documents(source, dialect, true, problems).stream().findFirst();
     }
 
-    /** Reads every document of a file; those after one that cannot be parsed are not reached. */
+    /** Reads the documents of a file, stopping at the first that cannot be parsed. */
     public static List<YamlNode> readAll(
             SourceText source, Dialect dialect, DiagnosticCollector problems) {
         return documents(source, dialect, false, problems);
@@ -110,13 +110,13 @@ public final class YamlReader {
                 return nodes;
             } catch (MarkedYAMLException e) {
                 if (dialect == Dialect.VARIABLES
-                        && read < MOST_READ
+                        && read < MAX_REPARSED_CHARS
                         && isTabReplaced(text, offsets.at(e.getProblemMark()))) {
                     continue;
                 }
                 SyntaxErrorMasking.hide(source);
                 Diagnostic mistake = new YamlErrorExplainer(source, offsets, e).explained();
-                // The parser's own error says more than an earlier one at the same place.
+                // The parse error supersedes an earlier diagnostic at the same position.
                 found.removeIf(d -> isSamePlace(d, mistake));
                 problems.addAll(found);
                 problems.add(mistake);
@@ -126,10 +126,10 @@ public final class YamlReader {
     }
 
     /**
-     * Puts spaces in the place of tabs that stand between a key, its value and a comment. Libyaml,
-     * with which Ansible reads, takes them there; SnakeYAML stops at each.
+     * Replaces tabs between a key, its value and a comment with spaces. Ansible's parser, libyaml,
+     * accepts them there; SnakeYAML does not.
      *
-     * @return whether there was such a tab
+     * @return whether a tab was replaced
      */
     private static boolean isTabReplaced(StringBuilder text, int at) {
         int before = Math.min(at, text.length()) - 1;
@@ -177,14 +177,14 @@ public final class YamlReader {
             problems.add(e.diagnostic());
             return List.of();
         } catch (MarkedYAMLException e) {
-            // A tab may be all that is wrong.
+            // The caller may retry after replacing a tab.
             throw e;
         } catch (ReaderException e) {
             SyntaxErrorMasking.hide(source);
             problems.add(unreadable(source, offsets.at(e.getPosition())));
             return List.of();
         } catch (YAMLException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            // Left over in its scanner: escapes and version numbers that Java cannot represent.
+            // The scanner throws these for escapes and version numbers that Java cannot represent.
             SyntaxErrorMasking.hide(source);
             problems.add(unreadable(source, builder.reached()));
             return List.of();
@@ -216,14 +216,12 @@ public final class YamlReader {
                         YamlErrorCode.MANY_DOCUMENTS, "a second document in the same file", here)
                 .label("it begins here")
                 .related(first, "the first one begins here")
-                .help("remove this `---`, or move what follows into a file of its own");
+                .help("remove this `---`, or move the rest to a separate file");
     }
 
     private static Diagnostic unreadable(SourceText source, int at) {
         int place = Math.min(at, source.text().length());
         return Diagnostic.error(
-                YamlErrorCode.YAML_SYNTAX,
-                "this cannot be read as YAML",
-                source.span(place, place));
+                YamlErrorCode.YAML_SYNTAX, "invalid YAML", source.span(place, place));
     }
 }

@@ -11,14 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of a plain YAML scalar where no type is expected: YAML 1.1 as PyYAML 6.0 resolves and
- * constructs it, because that is what Ansible's users see. The forms are those of PyYAML's {@code
- * resolver.py} and {@code constructor.py}; a table made with the real PyYAML is kept with the
- * tests.
+ * Resolves untyped plain scalars by YAML 1.1 rules as implemented in PyYAML 6.0, to match Ansible.
+ * The patterns follow PyYAML's {@code resolver.py} and {@code constructor.py}; the tests include a
+ * table generated with PyYAML.
  *
- * <p>Three differences, on purpose: what PyYAML fails on (a date that does not exist, {@code =})
- * stays text; a whole number of more than 64 bits becomes a decimal that keeps how it was written;
- * dates are text in the form that {@code ansible-inventory} prints.
+ * <p>There are three deliberate differences: input that PyYAML fails on (an invalid date, {@code
+ * =}) stays a string; an integer of more than 64 bits becomes a decimal that keeps its original
+ * text; and dates are strings in the format that {@code ansible-inventory} prints.
  */
 public final class YamlScalarRules {
     private static final Set<String> TRUE =
@@ -45,8 +44,8 @@ public final class YamlScalarRules {
 
     private YamlScalarRules() {}
 
-    /** Numbers longer than this are text: nobody writes them, and converting takes long. */
-    private static final int LONGEST_NUMBER = 1_000;
+    /** Longer numbers are kept as strings, because converting them is slow. */
+    private static final int MAX_NUMBER_LENGTH = 1_000;
 
     /** The value of a plain scalar. */
     public static Value resolve(String plain) {
@@ -59,7 +58,7 @@ public final class YamlScalarRules {
         }
         char first = plain.charAt(0);
         boolean number = (first >= '0' && first <= '9') || "+-.".indexOf(first) >= 0;
-        if (!number || plain.length() > LONGEST_NUMBER) {
+        if (!number || plain.length() > MAX_NUMBER_LENGTH) {
             return new Value.Text(plain);
         }
         Optional<BigInteger> whole = whole(plain);
@@ -73,7 +72,7 @@ public final class YamlScalarRules {
         return timestamp(plain);
     }
 
-    /** The boolean that a word means, as Ansible takes it where a boolean is expected. */
+    /** Whether the word means true in Ansible. */
     static boolean isTrue(String word) {
         return TRUE.contains(word);
     }
@@ -86,9 +85,9 @@ public final class YamlScalarRules {
         return NULL.contains(plain);
     }
 
-    /** The whole number that a plain scalar is, however long; empty where it is none. */
+    /** Parses a plain scalar as an arbitrary-precision integer; empty if it is not one. */
     public static Optional<BigInteger> whole(String plain) {
-        if (plain.length() > LONGEST_NUMBER || !WHOLE.matcher(plain).matches()) {
+        if (plain.length() > MAX_NUMBER_LENGTH || !WHOLE.matcher(plain).matches()) {
             return Optional.empty();
         }
         String text = plain.replace("_", "");
@@ -160,8 +159,8 @@ public final class YamlScalarRules {
     }
 
     /**
-     * A time in the form of Python's {@code isoformat}: always with seconds, with a fraction only
-     * where there is one.
+     * Formats a timestamp like Python's {@code isoformat}: always with seconds, and with a fraction
+     * only if it is nonzero.
      */
     private static String dateTime(LocalDate date, Matcher form) {
         String fraction = form.group(7) == null ? "" : form.group(7);

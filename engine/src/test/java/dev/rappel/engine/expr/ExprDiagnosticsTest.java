@@ -26,7 +26,7 @@ final class ExprDiagnosticsTest {
                 "habits",
                 "literals"
             })
-    void is_told(String kind) throws IOException {
+    void diagnostics_match_the_golden_file(String kind) throws IOException {
         EmbeddedCases.check(
                 Path.of("src/test/resources/golden/expr/" + kind + ".txt"),
                 ExprDiagnosticsTest::answer);

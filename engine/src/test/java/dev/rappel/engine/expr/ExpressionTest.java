@@ -88,7 +88,7 @@ final class ExpressionTest {
                 "anything == 3                ; R0423 ; anything == 3",
                 "anything in [1, 2]           ; R0423 ; anything in [1, 2]",
             })
-    void fails_where(String text, String code, String place) {
+    void fails_at_run_time(String text, String code, String place) {
         assertThat(Samples.expression(text).evaluate(ALL))
                 .isInstanceOfSatisfying(
                         EvaluationResult.Failed.class,
@@ -100,7 +100,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void what_is_not_known_yet_makes_the_answer_unknown_only_where_it_matters() {
+    void unknown_values_propagate_only_if_they_affect_the_result() {
         NameBindings later = ALL.withUnknown(Set.of("db.is_leader", "result", "db.version"));
         assertThat(Samples.expression("count > 5 && db.is_leader").evaluate(later))
                 .isEqualTo(new EvaluationResult.Known(new Value.Bool(false)));
@@ -118,7 +118,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void text_made_of_a_secret_is_a_secret_and_a_comparison_is_open() {
+    void strings_derived_from_a_secret_are_secret_but_comparisons_are_not() {
         EvaluationResult text = Samples.expression("'Bearer ' + token").evaluate(ALL);
         assertThat(text)
                 .isEqualTo(
@@ -139,7 +139,7 @@ final class ExpressionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"int(token) > 1", "ports[token] > 1", "version(token) > db.version"})
-    void a_failure_does_not_tell_a_secret(String text) {
+    void a_failure_does_not_leak_a_secret(String text) {
         EvaluationResult outcome = Samples.expression(text).evaluate(ALL);
         assertThat(outcome).isInstanceOf(EvaluationResult.Failed.class);
         assertThat(((EvaluationResult.Failed) outcome).diagnostic().title())
@@ -157,7 +157,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void a_value_that_is_not_what_was_declared_fails_by_its_name() {
+    void a_type_mismatch_names_the_variable() {
         NameBindings odd = ALL.with("count", new Value.Text("many"));
         EvaluationResult outcome = Samples.expression("count > 1").evaluate(odd);
         assertThat(code(outcome)).isEqualTo("R0422");
@@ -165,7 +165,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void an_expression_that_would_go_on_for_ever_is_stopped() {
+    void enforces_the_iteration_limit() {
         String ten = "[1,2,3,4,5,6,7,8,9,0]";
         String deep = "a+b+c+d+e+f == -1";
         for (char v : "fedcba".toCharArray()) {
@@ -175,7 +175,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void what_it_must_give_is_checked_at_load() {
+    void checks_the_result_type_at_load_time() {
         DiagnosticCollector problems = new DiagnosticCollector();
         assertThat(Samples.read("name", ValueType.Simple.BOOL, problems)).isEmpty();
         assertThat(problems.sorted().getFirst().code()).isEqualTo(ExpressionErrorCode.WRONG_RESULT);
@@ -188,7 +188,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void something_of_any_type_must_turn_out_to_be_what_is_needed() {
+    void checks_a_dynamic_result_at_run_time() {
         Expression condition =
                 Samples.read("anything", ValueType.Simple.BOOL, new DiagnosticCollector())
                         .orElseThrow();
@@ -198,7 +198,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void names_are_those_that_it_uses() {
+    void lists_the_referenced_variables() {
         assertThat(
                         Samples.expression("members.all(m, m.ready) && db.version.minor > count")
                                 .names())
@@ -206,7 +206,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void what_it_reads_is_told_as_far_as_it_is_written() {
+    void reports_the_values_read_by_their_full_path() {
         assertThat(
                         Samples.expression(
                                         "members.all(m, m.ready) && answer.code < ports.client"

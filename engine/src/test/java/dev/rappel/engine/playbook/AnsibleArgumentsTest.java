@@ -34,7 +34,7 @@ class AnsibleArgumentsTest {
                 "package    | {update_cache: yes, environment: {a: b}} | update_cache, environment, name",
                 "package    | {environment: {a: b}} | environment",
             })
-    void they_get_our_names(String module, String yaml, String names) {
+    void translates_ansible_arguments(String module, String yaml, String names) {
         YamlNode given =
                 YamlReader.read(new SourceText("tasks.yml", yaml), new DiagnosticCollector())
                         .orElseThrow();

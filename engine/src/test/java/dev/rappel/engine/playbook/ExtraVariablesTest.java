@@ -26,7 +26,7 @@ final class ExtraVariablesTest {
     }
 
     @Test
-    void quotes_around_a_whole_value_are_taken_off_and_others_kept() {
+    void strips_only_quotes_around_the_whole_value() {
         assertThat(only("a='x y'")).isEqualTo(new Value.Text("x y"));
         assertThat(only("a=\"x='1'\" b=2")).isEqualTo(new Value.Text("x='1'"));
         assertThat(only("a={\"b\":1}")).isEqualTo(new Value.Text("{\"b\":1}"));

@@ -20,8 +20,7 @@ final class IncludeModelTest {
     private static final int FILES = 5;
 
     @Test
-    void a_circle_is_found_exactly_when_there_is_one_and_tasks_are_counted_right(
-            @TempDir Path folder) throws IOException {
+    void detects_cycles_and_counts_tasks(@TempDir Path folder) throws IOException {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         for (int round = 0; round < 150; round++) {

@@ -63,7 +63,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void a_play_that_the_limit_leaves_no_host_is_passed_over_while_others_have_some() {
+    void skips_a_play_excluded_by_the_limit_if_another_has_hosts() {
         String text = "- hosts: a1\n  tasks: []\n- hosts: a2\n  tasks: []\n";
         assertThat(read(text, only("a2")).plays())
                 .extracting(Play::hosts)
@@ -94,7 +94,7 @@ final class PlaybookReaderTest {
 
     /** Ansible decrypts what it copies; a host would get a key that nothing can read. */
     @Test
-    void encrypted_files_are_not_sent_as_they_are(@TempDir Path folder) throws IOException {
+    void rejects_encrypted_files(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("server.key"), "$ANSIBLE_VAULT;1.1;AES256\n6231\n");
         Path file = folder.resolve("site.yml");
         for (String argument : List.of("file", "page")) {
@@ -113,7 +113,7 @@ final class PlaybookReaderTest {
 
     /** As in Ansible, whose playbooks often have {@code package: {name: "{{item}}"}} in a loop. */
     @Test
-    void one_element_may_stand_for_a_list_also_in_a_template() {
+    void accepts_a_single_element_as_a_list_even_in_a_template() {
         Playbook playbook =
                 read(
                         """
@@ -178,7 +178,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void what_is_known_is_decoded_and_what_is_not_waits_for_its_host() {
+    void decodes_constants_and_defers_templates() {
         Playbook playbook =
                 read(
                         """
@@ -232,7 +232,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void the_stronger_place_wins() {
+    void higher_precedence_wins() {
         String text =
                 """
                 - hosts: app
@@ -263,7 +263,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void defaults_yield_to_the_inventory_and_hold_where_it_says_nothing() {
+    void the_inventory_overrides_defaults() {
         Play play =
                 read("""
                 - hosts: app
@@ -283,7 +283,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void an_argument_left_out_takes_the_variable_that_its_module_names() {
+    void an_omitted_argument_uses_its_fallback_variable() {
         Playbook playbook =
                 read(
                         """
@@ -304,7 +304,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void such_a_variable_may_be_there_for_some_hosts_only_and_what_it_is_made_of_may_not() {
+    void a_fallback_variable_is_optional_but_its_references_are_not() {
         String hosts = "[app]\na1\na2 run_port=9\n";
         Inventory some = InventoryReader.read(new SourceText("some.ini", hosts), problems);
         read("- {hosts: app, tasks: [{run: a}]}", PlaybookContext.of(SampleModules.ALL).with(some));
@@ -314,21 +314,21 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void hosts_are_not_divided_by_what_a_task_registers() {
+    void rejects_partitioning_by_a_registered_result() {
         read("- {hosts: app, strategy: {partition: r}, tasks: [{run: a, register: r}]}");
         assertThat(codes()).containsExactly("R0322");
     }
 
     @Test
-    void a_wrong_value_of_such_a_variable_is_shown_where_it_stands() {
+    void reports_an_invalid_fallback_value_at_its_definition() {
         read("- {hosts: app, vars: {run_port: x}, tasks: [{run: a}]}");
         assertThat(problems.sorted())
                 .singleElement()
-                .satisfies(d -> assertThat(d.title()).contains("expected a whole number"));
+                .satisfies(d -> assertThat(d.title()).contains("expected an integer"));
     }
 
     @Test
-    void a_secret_is_a_type_and_never_a_text_that_shows() {
+    void secrets_are_typed_and_never_printed() {
         Play play =
                 read("""
                 - hosts: app
@@ -355,7 +355,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void a_secret_that_is_given_anew_on_the_command_line_stays_one() {
+    void a_secret_overridden_on_the_command_line_stays_secret() {
         String text = "- {hosts: app, vars: {token: !secret abc}, tasks: [{run: '{{token}}'}]}";
         PlaybookContext extra =
                 PlaybookContext.of(SampleModules.ALL)
@@ -367,7 +367,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void what_is_made_of_a_secret_template_is_secret_and_local_names_see_each_other() {
+    void secret_templates_stay_secret_and_task_variables_can_reference_each_other() {
         Play play =
                 read("""
                 - hosts: app
@@ -392,13 +392,13 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void a_condition_that_keeps_hosts_out_is_enough() {
+    void a_condition_can_exclude_hosts_that_lack_a_variable() {
         read("- {hosts: app, tasks: [{run: '{{extra_port}}'}]}");
         assertThat(codes()).containsExactly("R0315");
     }
 
     @Test
-    void guards_are_judged_host_by_host() {
+    void conditions_are_evaluated_per_host() {
         read("- {hosts: app, tasks: [{run: '{{extra_port}}', when: port == 82}]}");
         assertThat(codes()).isEmpty();
     }
@@ -455,7 +455,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void what_all_hosts_share_can_stand_where_no_host_is_known() {
+    void play_variables_are_available_before_hosts_are_selected() {
         Play play =
                 read("""
                 - name: "Restart in batches of {{batch}}"
@@ -478,7 +478,7 @@ final class PlaybookReaderTest {
     }
 
     @Test
-    void gather_facts_false_is_what_happens_anyway() {
+    void gather_facts_false_has_no_effect() {
         read("- {hosts: app, gather_facts: false, tasks: [{run: id}]}");
         assertThat(codes()).isEmpty();
     }

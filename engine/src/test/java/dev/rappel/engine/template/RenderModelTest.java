@@ -50,7 +50,7 @@ final class RenderModelTest {
     }
 
     @Test
-    void what_is_rendered_is_what_the_model_says() {
+    void rendering_matches_the_model() {
         long first = Long.getLong("seed", 20_260_101L);
         for (long seed = first; seed < first + 3_000; seed++) {
             Pair pair = parts(new Random(seed), 3);

@@ -193,7 +193,7 @@ final class TemplateTest {
     }
 
     @Test
-    void what_is_not_known_yet_makes_the_text_unknown_only_where_it_is_used() {
+    void unknown_values_propagate_only_if_rendered() {
         NameBindings later = ALL.withUnknown(Set.of("name", "hosts"));
         assertThat(template("{{on}} {{name}}{{#hosts}}{{.}}{{/hosts}}").render(later))
                 .isEqualTo(
@@ -204,7 +204,7 @@ final class TemplateTest {
     }
 
     @Test
-    void a_text_with_a_secret_in_it_is_a_secret() {
+    void a_string_containing_a_secret_is_secret() {
         EvaluationResult outcome = template("Bearer {{token}}").render(ALL);
         assertThat(outcome)
                 .isEqualTo(
@@ -216,7 +216,7 @@ final class TemplateTest {
     }
 
     @Test
-    void one_tag_alone_gives_the_value_where_no_text_is_expected() {
+    void a_single_tag_yields_its_value_unless_a_string_is_expected() {
         Template hosts =
                 read("{{ hosts }}", new ValueType.Items(Simple.TEXT), new DiagnosticCollector())
                         .orElseThrow();
@@ -247,7 +247,7 @@ final class TemplateTest {
         "{{anything}}, R0521, anything",
         "{{#anything}}{{#k}}{{/k}}{{/anything}}, R0521, k",
     })
-    void fails_where(String text, String code, String place) {
+    void fails_at_run_time(String text, String code, String place) {
         assertThat(template(text).render(ALL))
                 .isInstanceOfSatisfying(
                         EvaluationResult.Failed.class,
@@ -269,11 +269,11 @@ final class TemplateTest {
                         failed ->
                                 assertThat(failed.diagnostic().helps())
                                         .containsExactly(
-                                                "ask for that first: `when: \"!anything.skipped\"`"));
+                                                "check for that first: `when: \"!anything.skipped\"`"));
     }
 
     @Test
-    void sections_without_end_in_each_other_are_refused() {
+    void rejects_deeply_nested_sections() {
         DiagnosticCollector problems = new DiagnosticCollector();
         read(
                 "{{#anything}}".repeat(20_000) + "{{/anything}}".repeat(20_000),
@@ -289,7 +289,7 @@ final class TemplateTest {
     }
 
     @Test
-    void names_are_those_that_it_uses() {
+    void lists_the_referenced_variables() {
         assertThat(
                         template("{{#members}}{{id}}{{site.city}}{{/members}}{{db.version.minor}}")
                                 .names())
@@ -298,7 +298,7 @@ final class TemplateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tags", "names", "types", "habits"})
-    void is_told(String kind) throws IOException {
+    void diagnostics_match_the_golden_file(String kind) throws IOException {
         EmbeddedCases.check(
                 Path.of("src/test/resources/golden/template/" + kind + ".txt"),
                 TemplateTest::answer);

@@ -9,18 +9,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FileModeTest {
     @ParameterizedTest
     @ValueSource(strings = {"0644", "u=rw,go=r", "a=r,u+w", "u=wr,g=r,o=r"})
-    void what_is_the_same_whatever_was_there_is_a_mode(String written) {
+    void accepts_absolute_modes(String written) {
         assertThat(FileMode.parse(written)).contains(new FileMode(0644));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"u+x", "u=rw", "a=rX", "go-w", "", "rw", "888"})
-    void what_depends_on_it_is_none(String written) {
+    void rejects_relative_modes(String written) {
         assertThat(FileMode.parse(written)).isEmpty();
     }
 
     @Test
-    void what_it_makes_of_a_usual_file_can_be_told() {
+    void applies_a_relative_mode_to_existing_bits() {
         assertThat(FileMode.made(0644, "u+x")).contains(0744);
         assertThat(FileMode.made(0644, "g+w,o=")).contains(0660);
         assertThat(FileMode.made(0755, "a=rX")).contains(0555);

@@ -94,7 +94,7 @@ final class NodeDecoderTest {
     }
 
     @Test
-    void what_is_left_out_has_its_default() {
+    void omitted_arguments_get_their_defaults() {
         Service service = SCHEMA.decode(node("name: x"), problems).orElseThrow();
         assertThat(service.startTimeout()).isEqualTo(Duration.ofSeconds(30));
         assertThat(service.ports()).isEmpty();
@@ -110,7 +110,7 @@ final class NodeDecoderTest {
         assertThat(
                         arguments.deferred().stream()
                                 .map(d -> d.path() + ": " + TypeNames.name(d.type())))
-                .containsExactly("name: a text", "ports[1]: a whole number", "probe.url: a text");
+                .containsExactly("name: a string", "ports[1]: an integer", "probe.url: a string");
         Service service =
                 arguments
                         .complete(s -> YamlNodes.of(new Value.Whole(7), s.span()), problems)
@@ -122,7 +122,7 @@ final class NodeDecoderTest {
         assertThat(problems.sorted())
                 .singleElement()
                 .satisfies(d -> {
-                    assertThat(d.title()).isEqualTo("expected a whole number, found the text `x`");
+                    assertThat(d.title()).isEqualTo("expected an integer, found the string `x`");
                     assertThat(d.span().orElseThrow().text()).isEqualTo("'{{ p }}'");
                 });
     }

@@ -23,7 +23,7 @@ final class ScalarPositionsTest {
                 "a: |2-\n  WORD",
                 "a: |\r\n  x\r\n  WORD\r\n",
             })
-    void a_word_in_a_scalar_is_found_where_it_stands_in_the_file(String text) {
+    void locates_a_substring_of_a_scalar_in_the_file(String text) {
         YamlNode node =
                 YamlReader.read(new SourceText("f", text), new DiagnosticCollector()).orElseThrow();
         YamlNode.Scalar scalar =

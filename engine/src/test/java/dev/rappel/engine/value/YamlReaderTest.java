@@ -30,7 +30,7 @@ final class YamlReaderTest {
     }
 
     @Test
-    void a_node_stands_where_its_text_stands() {
+    void nodes_have_their_source_positions() {
         YamlNode node =
                 read(
                         "- name: \uD83D\uDE80 'x'\n  hosts: &h \"a\\tb\"  # why\n  vars:\n    n: 3.10\n\n");
@@ -44,7 +44,7 @@ final class YamlReaderTest {
     }
 
     @Test
-    void an_alias_is_what_its_anchor_names_and_a_merged_key_loses_to_the_mapping_s_own() {
+    void resolves_aliases_and_lets_own_keys_override_merged_ones() {
         YamlNode node = variables("a: &x {p: 1, q: 2}\nb:\n  q: 3\n  <<: *x\nc: *x\n");
         assertThat(UntypedDecoder.fromNode(at(at(node, "b"), "q"))).isEqualTo(new Value.Whole(3));
         assertThat(UntypedDecoder.fromNode(at(at(node, "b"), "p"))).isEqualTo(new Value.Whole(1));
@@ -54,7 +54,7 @@ final class YamlReaderTest {
 
     /** As libyaml reads it; a tab that indents is wrong there, too. */
     @Test
-    void tabs_may_stand_between_a_key_its_value_and_a_comment() {
+    void accepts_tabs_between_key_value_and_comment() {
         YamlNode node =
                 variables(
                         "a:\t1\nb:\t\"x\ty\"\t# c\nc:\t\n  d: {e: 1}\t\nf: |\n  g:\th\ni: &n\t2\nj: *n\t# c\n");
@@ -81,14 +81,14 @@ final class YamlReaderTest {
     }
 
     @Test
-    void mistakes_that_leave_the_rest_readable_are_all_found_at_once() {
+    void reports_all_recoverable_errors_at_once() {
         read("a: 1\na: 2\nb: !foo x\nc: {{ v }}\n? [k]\n: 1\nd: *none\ne: &e\n<<: {}\n");
         assertThat(codes())
                 .containsExactly("R0120", "R0125", "R0112", "R0122", "R0124", "R0132", "R0121");
     }
 
     @Test
-    void an_unquoted_template_is_said_once() {
+    void reports_an_unquoted_template_once() {
         read("a: {{ b.c }}\nb: 1\n");
         assertThat(problems.sorted())
                 .singleElement()
@@ -111,7 +111,7 @@ final class YamlReaderTest {
     }
 
     @Test
-    void json_may_be_one_long_line_and_many_lines_may_be_many() {
+    void accepts_single_line_json_and_files_with_many_lines() {
         String json = "[" + "\"abcdefghij\",".repeat(200_000) + "\"end\"]";
         assertThat(((YamlNode.Sequence) variables(json)).items()).hasSize(200_001);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class YamlScalarRulesTest {
     @Test
-    void a_plain_scalar_is_what_pyyaml_makes_of_it() throws IOException {
+    void resolves_plain_scalars_like_pyyaml() throws IOException {
         SoftAssertions all = new SoftAssertions();
         for (String line :
                 Files.readAllLines(Path.of("src/test/resources/scalars/pyyaml-6.0.3.tsv"))) {
@@ -54,7 +54,7 @@ final class YamlScalarRulesTest {
     }
 
     @Test
-    void a_huge_number_is_text_at_once() {
+    void a_huge_number_stays_a_string() {
         String digits = "9".repeat(1_000_000);
         assertThat(YamlScalarRules.resolve(digits)).isEqualTo(new Value.Text(digits));
     }
