@@ -1,4 +1,4 @@
-# Takes etcd from 3.7 to 3.6 with basic tasks: an example to copy when you write your own playbook.
+# Downgrades etcd from 3.7 to 3.6 with basic tasks: an example to copy when you write your own playbook.
 #
 #   rappel run downgrade-step-by-step.yml -i INVENTORY -e etcd_archive=/path/to/etcd-v3.6.14-linux-amd64.tar.gz
 #

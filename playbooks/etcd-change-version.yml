@@ -1,22 +1,22 @@
-# Takes an etcd cluster to any version between 3.4 and 3.7, up or down, one minor at a time: each step is that of the
-# playbook for it, with a snapshot before it, and the next one begins once the cluster was verified.
+# Upgrades or downgrades an etcd cluster to any version from 3.4 to 3.7, one minor version at a time. Each step works
+# like the single-step playbook: it takes a snapshot first and verifies the cluster before the next step starts.
 #
 #   rappel plan etcd-change-version.yml -i INVENTORY -e etcd_target=3.7.4 -e etcd_archives=/path/to/releases
 #
-# The folder has a release for each minor on the way, as etcd publishes them (etcd-v….tar.gz); of several of one minor the
-# newest is taken. The plan shows all steps, and the tasks of the first one.
+# The directory must hold an official release archive (etcd-v….tar.gz) for each minor version on the path; if there are
+# several, the newest is used. The plan lists all steps and shows the tasks of the first.
 #
-# After it was stopped, run the playbook again: it goes on where it was. The way back is the same playbook with the version
-# of before: it gives up a downgrade that is under way, and the members return to the binaries that they ran.
+# After an interruption, run the playbook again to continue. To roll back, run it with the previous version: it cancels
+# a downgrade in progress and restores the previous binaries.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
 - name: First step
   hosts: etcd
   become: true
   tasks:
-    - name: Which version comes next
+    - name: Determine the next version
       etcd.next_version:
         target: "{{etcd_target}}"
         archives: "{{etcd_archives}}"
@@ -42,13 +42,13 @@
     etcd_to: "{{first.to}}"
     etcd_step_version: "{{first.version}}"
     etcd_archive: "{{first.archive}}"
-    etcd_way_back: etcd-change-version.yml with the version of before
+    etcd_way_back: etcd-change-version.yml with the previous version
 
 - name: Second step
   hosts: etcd
   become: true
   tasks:
-    - name: Which version comes next
+    - name: Determine the next version
       etcd.next_version:
         target: "{{etcd_target}}"
         archives: "{{etcd_archives}}"
@@ -62,13 +62,13 @@
     etcd_to: "{{second.to}}"
     etcd_step_version: "{{second.version}}"
     etcd_archive: "{{second.archive}}"
-    etcd_way_back: etcd-change-version.yml with the version of before
+    etcd_way_back: etcd-change-version.yml with the previous version
 
 - name: Third step
   hosts: etcd
   become: true
   tasks:
-    - name: Which version comes next
+    - name: Determine the next version
       etcd.next_version:
         target: "{{etcd_target}}"
         archives: "{{etcd_archives}}"
@@ -82,4 +82,4 @@
     etcd_to: "{{third.to}}"
     etcd_step_version: "{{third.version}}"
     etcd_archive: "{{third.archive}}"
-    etcd_way_back: etcd-change-version.yml with the version of before
+    etcd_way_back: etcd-change-version.yml with the previous version

@@ -1,11 +1,11 @@
-# Removes what earlier changes of etcd left on the hosts: programs of other versions beside the installed ones, staged
-# releases, copies of the configuration and certificates of before, data that a restore has replaced. The plan lists each
-# with its size. The ways back need them: clean up once the change is there to stay.
+# Removes the leftovers of earlier etcd changes from the hosts: binaries of other versions, staged releases, backups of
+# configuration files and certificates, and data replaced by a restore. The plan lists each with its size. Rollbacks
+# need these files, so clean up only once the change is final.
 #
 #   rappel plan etcd-clean-up.yml -i INVENTORY
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit: rappel playbooks --copy etcd-tls.yml
 
 - name: Clean up
   hosts: etcd
@@ -17,11 +17,11 @@
       run_once: true
       register: health
 
-    - name: No change of version is under way
+    - name: Check that no version change is in progress
       assert:
         that: health.oldest == health.newest && !health.downgrade
-        fail_msg: members run several versions, or a downgrade is enabled; finish that first, or give it up
+        fail_msg: members run different versions, or a downgrade is enabled; finish or roll back that change first
       run_once: true
 
-    - name: Remove what earlier changes left
+    - name: Remove leftovers of earlier changes
       etcd.clean_up:

@@ -1,19 +1,19 @@
-# Gives the unused space of etcd's databases back to the disks: one member at a time, the leader last. A member answers
-# nobody while its file is written anew, so the others must be able to do without it. Members with little unused space
-# (less than etcd_defrag_gain, 100MB) are left alone, unless their file is close to its quota. Learners cannot be defragmented.
+# Defragments etcd's databases to release unused disk space: one member at a time, leader last. A member serves no
+# requests while it is defragmented, so the cluster must be able to spare it. Members with less unused space than
+# etcd_defrag_gain (100MB) are skipped unless their database is close to its quota. Learners cannot be defragmented.
 #
 #   rappel plan etcd-defrag.yml -i INVENTORY
 #
-# A cluster that has run out of space (alarm NOSPACE) takes writes again afterwards: its history is given up first
-# (etcd_keep_revisions says how many revisions stay), and the alarm is ended. -e etcd_compact=true compacts without an alarm.
+# If the NOSPACE alarm is active, the history is compacted first (keeping etcd_keep_revisions revisions) and the alarm
+# is disarmed at the end, so the cluster accepts writes again. -e etcd_compact=true compacts even without an alarm.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_defrag_timeout are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_defrag_timeout: rappel playbooks --copy etcd-tls.yml
 
 - name: Before
   hosts: etcd
   become: true
-  defaults: # an inventory, or -e, may say otherwise
+  defaults: # the inventory or -e can override these
     etcd_keep_revisions: 0
     etcd_compact: false
   tasks:
@@ -23,11 +23,11 @@
       run_once: true
       register: health
 
-    - name: The others can do without a member meanwhile
+    - name: Check that the cluster can spare a member
       assert:
         that: health.voters != 2
         fail_msg: >-
-          the cluster has two members with a vote and needs both: add a third one first, or remove one
+          the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       run_once: true
 
     - name: Compare the databases with their quota
@@ -47,13 +47,13 @@
       run_once: true
       when: quota.learners != ''
 
-    - name: Give up old revisions
+    - name: Compact the history
       etcd.compaction:
         keep: "{{etcd_keep_revisions}}"
       run_once: true
       when: etcd_compact || health.alarms.contains('NOSPACE')
 
-    - name: Ask who leads
+    - name: Find the leader
       etcd.member:
 
 - name: Roll
@@ -65,7 +65,7 @@
   defaults:
     etcd_compact: false
   tasks:
-    - name: Give unused space back to the disk
+    - name: Defragment the database
       etcd.defrag:
         always: "{{etcd_compact}}"
 
@@ -73,7 +73,7 @@
   hosts: etcd
   become: true
   tasks:
-    - name: Take writes again
+    - name: Disarm the NOSPACE alarm
       etcd.space_alarm:
       run_once: true
 

@@ -1,20 +1,20 @@
-# Brings an etcd cluster back from 3.6 to 3.7, in the middle of the downgrade or after it: one member at a time, the leader
-# last. Members that are down come first; a quorum must be up.
+# Rolls an etcd cluster back from 3.6 to 3.7, during or after a downgrade: one member at a time, leader last. Members
+# that are down go first. The cluster must have a quorum.
 #
 #   rappel run etcd-downgrade-cancel.yml -i INVENTORY
 #
-# Each member gets its old program back, which was kept beside the new one. Where it was not, as after an installation by
-# hand, give the archive: -e etcd_old_archive=/path/to/etcd-v3.7.1-linux-amd64.tar.gz
+# Each member returns to its previous binary, which was kept next to the new one. If it is missing, for example after a
+# manual installation, pass the archive: -e etcd_old_archive=/path/to/etcd-v3.7.1-linux-amd64.tar.gz
 #
-# The configuration comes back as it was. One that somebody has changed since is translated instead, and may lack options
-# that 3.6 does not know: the run names the file of before, such as /etc/etcd/.etcd.conf.yml.rappel-3.7.
+# The original configuration is restored. If it was edited since, it is translated instead and may lack options that 3.6
+# does not support; the run prints the path of the original, such as /etc/etcd/.etcd.conf.yml.rappel-3.7.
 #
-# A host that is lost for good: remove its member (etcdctl member remove) and leave the host out with -l 'etcd:!HOST'. Until
-# then no other member is restarted, as one more failure could take the quorum. Where only two members remain, add another
-# one first.
+# If a host is permanently lost, remove its member (etcdctl member remove) and exclude the host with -l 'etcd:!HOST'.
+# Until then no other member is restarted, because one more failure could cost the quorum. If only two members remain,
+# add a third first.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
 - import_playbook: etcd/put-back.yml
   vars:

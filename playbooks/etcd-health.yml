@@ -1,11 +1,11 @@
-# Looks at an etcd cluster and changes nothing.
+# Reports the health of an etcd cluster. Changes nothing.
 #
 #   rappel run etcd-health.yml -i INVENTORY --yes
 #
-# Where a host cannot be reached, whether the others still serve is told with -l 'etcd:!HOST'.
+# If a host is unreachable, check the remaining members with -l 'etcd:!HOST'.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
 - name: Health
   hosts: etcd
@@ -16,19 +16,19 @@
       run_once: true
       register: health
 
-    - name: What was found
+    - name: Cluster summary
       debug:
         msg: >-
           {{health.members}} members, {{health.oldest}} to {{health.newest}},
           leader {{health.leader}}, {{health.keys}} keys
       run_once: true
 
-    - name: What is under way
+    - name: Downgrade in progress
       debug:
         msg: >-
-          a downgrade is enabled; to go on: the playbook that began it; to give it up:
+          a downgrade is enabled; to continue: run the playbook that started it; to cancel:
           etcd-downgrade-cancel.yml from 3.7, etcd-back-to-3.6.yml from 3.6,
-          and from 3.5, before any member is restarted: etcdctl downgrade cancel, with an etcdctl of 3.6 or later
+          and from 3.5, before any member is restarted: etcdctl downgrade cancel, with etcdctl 3.6 or later
       run_once: true
       when: health.downgrade
 
@@ -49,27 +49,27 @@
       run_once: true
       when: quota.learners != ''
 
-    - name: Find certificates that run out within 30 days
+    - name: Find certificates that expire within 30 days
       etcd.certificates:
       register: certificates
 
-    - name: Which certificates run out
+    - name: Expiring certificates
       debug:
-        msg: "{{certificates.ending}}; new ones: etcd-renew-certificates.yml"
+        msg: "{{certificates.ending}}; to renew: etcd-renew-certificates.yml"
       when: certificates.ending != ''
 
-    - name: Does every member run what is on its disk
+    - name: Check for pending restarts
       etcd.start:
         read_only: true
       register: member
 
-    - name: What waits for a restart
+    - name: Restart pending
       debug:
         msg: >-
-          its program or configuration on the disk is not the one that it runs: etcd-rolling-restart.yml restarts it
+          the binary or configuration has changed since the member started; to restart it: etcd-rolling-restart.yml
       when: member.fresh == false && member.pid != 0 && member.hindrance == ''
 
-    - name: What must not be restarted
+    - name: Unsafe to restart
       debug:
         msg: "do not restart it: {{member.hindrance}}"
       when: member.pid != 0 && member.hindrance != ''

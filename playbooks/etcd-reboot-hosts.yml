@@ -1,14 +1,13 @@
-# Updates the packages of etcd's hosts and reboots those that need it: one host at a time, the leader last. Right before a
-# host is rebooted the cluster is asked whether it can spare the member, and the next host comes once the member serves
-# again.
+# Updates the packages on the etcd hosts and reboots those that need it: one host at a time, leader last. Right before
+# each reboot Rappel checks that the cluster can spare the member, and it moves on only once the member serves again.
 #
 #   rappel plan etcd-reboot-hosts.yml -i INVENTORY
 #
-# With -e etcd_reboot_only_if_needed=false every host is rebooted; with -e etcd_update_packages=false packages stay as
-# they are. An etcd that is itself a package is updated too: `apt-mark hold` and the like keep it as it is.
+# -e etcd_reboot_only_if_needed=false reboots every host; -e etcd_update_packages=false skips the package update. If
+# etcd was installed from a package, it is updated too, unless the package is held (`apt-mark hold` or equivalent).
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_quorum_timeout are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_quorum_timeout: rappel playbooks --copy etcd-tls.yml
 
 - name: Before
   hosts: etcd
@@ -19,14 +18,14 @@
       run_once: true
       register: health
 
-    - name: The others can do without a member meanwhile
+    - name: Check that the cluster can spare a member
       assert:
         that: health.voters != 2
         fail_msg: >-
-          the cluster has two members with a vote and needs both: add a third one first, or remove one
+          the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       run_once: true
 
-    - name: Ask who leads
+    - name: Find the leader
       etcd.member:
 
 - name: Roll
@@ -39,7 +38,7 @@
     etcd_update_packages: true
     etcd_reboot_only_if_needed: true
   tasks:
-    # A package may restart its service, which may be the member.
+    # A package update may restart its service, which could be etcd.
     - name: Check the cluster health
       etcd.health:
         timeout: 20s

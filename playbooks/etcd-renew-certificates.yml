@@ -1,24 +1,25 @@
-# Gives the members new certificates and keys, one member at a time. They come from a folder on this machine, which has a
-# folder for each host; files are named as on the host. Rappel signs none.
+# Installs new certificates and keys, one member at a time. They are read from a local directory with one subdirectory
+# per host, in which files have the same names as on the host. Rappel does not sign certificates.
 #
 #   rappel plan etcd-renew-certificates.yml -i INVENTORY -e etcd_certificates=certificates
 #
-# Nothing is restarted for that: etcd reads them again by itself. For another authority put its certificate there too,
-# named as the members' trusted-ca-file, and run this several times; each plan says which step it is:
-#   1. all members trust both authorities, and are restarted for that, the leader last
-#   2. they get the new certificates; clients must trust the new authority by then
-#   3. with -e etcd_drop_old_authority=true the old one goes; clients need certificates of the new one by then
-# A CA that has already expired is replaced in one run. All members restart at the same time: a short outage.
+# No restart is needed: etcd reloads certificates automatically. To rotate the CA, add its certificate under the name of
+# the members' trusted-ca-file and run this playbook once per step; each plan shows which step is next:
+#   1. all members trust both CAs; this restarts them, leader last
+#   2. the members get the new certificates; clients must trust the new CA by then
+#   3. -e etcd_drop_old_authority=true removes the old CA; clients need certificates from the new CA by then
+# An expired CA is replaced in a single run. All members restart at the same time, which causes a short outage.
 #
-# The old files stay on each host, as .NAME.rappel-before. The way back is the same playbook with a folder of them.
+# The old files are kept on each host as .NAME.rappel-before. To roll back, run this playbook with a directory of those
+# files.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
 - name: Before
   hosts: etcd
   become: true
-  defaults: # an inventory, or -e, may say otherwise
+  defaults: # the inventory or -e can override these
     etcd_drop_old_authority: false
   tasks:
     - name: Check the new certificates
@@ -32,9 +33,9 @@
       etcd.health:
       run_once: true
       register: health
-      when: renewal.restarts # certificates that have run out are renewed whatever else is wrong
+      when: renewal.restarts # expired certificates are renewed even if the cluster is unhealthy
 
-    - name: Ask who leads
+    - name: Find the leader
       etcd.member:
         must_answer: false
 
@@ -45,26 +46,26 @@
     serial: 1
     last: etcd.is_leader
   tasks:
-    - name: Put the new files there
+    - name: Install the new certificates
       etcd.certificate_files:
         folder: "{{etcd_certificates}}"
         step: "{{renewal.step}}"
         verify: "{{renewal.working}}"
 
-    - name: Does the member run what is on its disk
+    - name: Check whether a restart is needed
       etcd.start:
         read_only: true
       register: member
       when: renewal.restarts
 
-    - name: The others can do without it meanwhile
+    - name: Check that the cluster can spare the member
       assert:
         that: health.voters != 2
         fail_msg: >-
-          the cluster has two members with a vote and needs both: add a third one first, or remove one
+          the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       when: renewal.restarts && member.fresh == false
 
-    - name: Let another member lead
+    - name: Transfer leadership
       etcd.leader:
       when: renewal.restarts && member.fresh == false
 
@@ -86,7 +87,7 @@
         timeout: 60s
       run_once: true
 
-    - name: What comes next
+    - name: Next step
       debug:
         msg: "{{renewal.next}}"
       run_once: true

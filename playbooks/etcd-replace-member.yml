@@ -1,16 +1,18 @@
-# Changes the members of an etcd cluster: replaces a lost host, grows and shrinks the cluster, moves it to new hardware.
+# Changes the membership of an etcd cluster: replaces a lost host, grows or shrinks the cluster, or moves it to new
+# hardware.
 #
 #   rappel plan etcd-replace-member.yml -i INVENTORY -e etcd_remove=etcd2 -e etcd_certificates=certificates
 #   rappel run plan-….json
 #
-# Every host of the group etcd that runs no member yet becomes one. Its program, unit and options come from a healthy
-# member; with TLS its certificates lie in a folder of its name, certificates/etcd4, in files named as its options name them.
+# Every host in the group etcd that has no member yet joins the cluster. Its binary, unit and options are copied from a
+# healthy member. With TLS, put its certificates in a directory named after the host, such as certificates/etcd4, under
+# the file names that its options use.
 #
-# etcd_remove names the members that go, several apart by commas. One that is lost goes before the new one joins, one that
-# still serves after that. Take its host out of the inventory afterwards, or the next run makes a new member there.
+# etcd_remove is a comma-separated list of members to remove. A lost member is removed before the new one joins, a live
+# member afterwards. Then delete its host from the inventory, or the next run creates a new member there.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_address are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_address: rappel playbooks --copy etcd-tls.yml
 
 - name: Before
   hosts: etcd
@@ -21,14 +23,14 @@
       etcd.health:
         quorum: true
         spare_hosts: true
-        allow_alarms: true # room is made once all members are back: etcd-defrag.yml
+        allow_alarms: true # free up space once all members are back: etcd-defrag.yml
       run_once: true
 
     - name: Remove the lost member
       etcd.lost_member:
       run_once: true
 
-    - name: Ask who leads
+    - name: Find the leader
       etcd.member:
         must_answer: false
 
@@ -39,10 +41,10 @@
   strategy:
     serial: 1
   if_stopped: |-
-    a member that has begun to join has no vote yet, and the cluster does not depend on it
-    to go on: run this playbook again; to give it up: -e etcd_remove=ITS_HOST
+    a joining member is still a learner, so the quorum does not depend on it
+    to continue: run this playbook again; to cancel: -e etcd_remove=ITS_HOST
   tasks:
-    - name: Make a member of each new host
+    - name: Add each new host as a member
       etcd.join:
 
 - name: Leave
@@ -53,7 +55,7 @@
     serial: 1
     last: etcd.is_leader
   tasks:
-    - name: Let the member go that is to leave
+    - name: Remove the departing member
       etcd.leave:
 
 - name: After

@@ -1,23 +1,24 @@
-# Restores a cluster that has lost its quorum for good from a snapshot. This is an outage: all members are stopped, and
-# every write since the snapshot is lost. The plan says how old it is, and nothing is touched while the cluster serves.
+# Restores a cluster from a snapshot after a permanent loss of quorum. This is an outage: all members are stopped, and
+# every write since the snapshot is lost. The plan shows the snapshot's age. Nothing is changed while the cluster still
+# serves.
 #
 #   rappel plan etcd-restore.yml -i INVENTORY -e etcd_snapshot=backups/etcd-….db
 #   rappel run plan-….json
 #
-# The new cluster has the hosts of the inventory. Leave out those that are gone, as with -l 'etcd,!etcd2,!etcd3'; once the
-# cluster serves again, etcd-replace-member.yml makes members of new hosts.
+# The new cluster consists of the inventory's hosts. Exclude lost hosts, for example with -l 'etcd,!etcd2,!etcd3'. Once
+# the cluster serves again, add new hosts with etcd-replace-member.yml.
 #
-# After it was stopped, run the playbook again. The old data stays on each host, in a folder that the run names; the way
-# back to it: stop etcd on all hosts, and rename that folder to `member`.
+# After an interruption, run the playbook again. The old data is kept on each host, in a directory that the run prints.
+# To return to it, stop etcd on all hosts and rename that directory to `member`.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
 - name: Before
   hosts: etcd
   become: true
-  defaults: &defaults # an inventory, or -e, may say otherwise
-    etcd_restore_while_serving: false # true: also while the cluster serves, to go back to older data
+  defaults: &defaults # the inventory or -e can override these
+    etcd_restore_while_serving: false # true: restore a serving cluster too, to return to older data
   tasks:
     - name: Check the snapshot and the hosts
       etcd.restore_preflight:
@@ -26,7 +27,7 @@
       run_once: true
       register: restore
 
-    - name: Make the new data
+    - name: Stage the restored data
       etcd.restore:
         snapshot: "{{etcd_snapshot}}"
         members: "{{restore.members}}"
@@ -40,7 +41,7 @@
   become: true
   defaults: *defaults
   tasks:
-    - name: Run with the new data
+    - name: Restart with the restored data
       etcd.restore:
         snapshot: "{{etcd_snapshot}}"
         members: "{{restore.members}}"

@@ -1,14 +1,14 @@
-# Restarts members whose program or configuration has changed since they were started: one at a time, the leader last.
-# Configuration is the unit with its drop-ins, each file that the unit or a flag names, and the authorities that the
-# member trusts (trusted-ca-file, peer-trusted-ca-file). Renewed certificates and keys need no restart: etcd reads them
-# again for each new connection.
+# Restarts the members whose binary or configuration has changed since they started: one at a time, leader last.
+# Configuration means the unit and its drop-ins, every file that the unit or a flag refers to, and the trusted CAs
+# (trusted-ca-file, peer-trusted-ca-file). Renewed certificates and keys need no restart: etcd reloads them for each new
+# connection.
 #
 #   rappel plan etcd-rolling-restart.yml -i INVENTORY
 #
 # With -e etcd_restart_all=true every member is restarted once, changed or not.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
 - name: Before
   hosts: etcd
@@ -16,11 +16,11 @@
   tasks:
     - name: Check the cluster health
       etcd.health:
-        allow_alarms: true # a restart may be the cure, such as for a larger quota
+        allow_alarms: true # the restart may be the fix, for example to apply a larger quota
       run_once: true
       register: health
 
-    - name: Ask who leads
+    - name: Find the leader
       etcd.member:
 
 - name: Roll
@@ -32,19 +32,19 @@
   vars:
     etcd_restart_all: false
   tasks:
-    - name: Does the member run what is on its disk
+    - name: Check whether a restart is needed
       etcd.start:
         read_only: true
       register: member
 
-    - name: The others can do without it meanwhile
+    - name: Check that the cluster can spare the member
       assert:
         that: health.voters != 2
         fail_msg: >-
-          the cluster has two members with a vote and needs both: add a third one first, or remove one
+          the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       when: etcd_restart_all || !member.fresh
 
-    - name: Let another member lead
+    - name: Transfer leadership
       etcd.leader:
       when: etcd_restart_all || !member.fresh
 

@@ -1,39 +1,38 @@
-# Tunes an etcd cluster by etcd's guide: https://etcd.io/docs/latest/tuning
+# Tunes an etcd cluster following etcd's tuning guide: https://etcd.io/docs/latest/tuning
 #
 #   rappel plan etcd-tune.yml -i INVENTORY
 #
-# tune=heartbeat  the heartbeat interval and the election timeout follow the slowest round trip between members. Timers that
-#                 suit it stay as they are; -e etcd_heartbeat=500 -e etcd_election=2500 says which ones to have
-# tune=disk       etcd comes before other programs on the disk and the processor, and is ended last when memory runs out:
-#                 at once, without a restart. -e '{etcd_priorities: {Nice: -5}}' says which priorities to have, {} none
-# tune=options    options of your own: -e '{etcd_options: {snapshot-count: 5000, quota-backend-bytes: 8589934592}}'
-# tune=traffic    what members send each other leaves each host before what clients get. It helps where clients fill the
-#                 line, and costs the network card its several queues, so it is done only when named.
-#                 -e etcd_traffic=absent ends it
+# tune=heartbeat  derives the heartbeat interval and election timeout from the slowest round trip between members. Suitable
+#                 values are left unchanged; -e etcd_heartbeat=500 -e etcd_election=2500 sets them explicitly
+# tune=disk       raises etcd's I/O and CPU priority and makes it the OOM killer's last choice, without a restart.
+#                 -e '{etcd_priorities: {Nice: -5}}' sets the priorities explicitly; {} removes them
+# tune=options    sets your own options: -e '{etcd_options: {snapshot-count: 5000, quota-backend-bytes: 8589934592}}'
+# tune=traffic    prioritizes outgoing peer traffic over client traffic. This helps when clients saturate the link, but
+#                 gives up the network card's multiple queues, so it is opt-in. -e etcd_traffic=absent removes it
 #
-# All parts but traffic are on unless -e tune=heartbeat,disk names some. Each member whose options change is restarted, the
-# leader last; timers that are much slower or faster than the old ones take two passes, as members must get on with each
-# other meanwhile.
+# All parts except traffic run by default; -e tune=heartbeat,disk selects a subset. Members whose options change are
+# restarted, leader last. A large change of the timers takes two passes, so that old and new values stay compatible
+# during the roll.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_measure_for are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_measure_for: rappel playbooks --copy etcd-tls.yml
 
 - name: Before
   hosts: etcd
   become: true
-  defaults: &defaults # an inventory, or -e, may say otherwise
+  defaults: &defaults # the inventory or -e can override these
     tune: heartbeat,disk,options
     etcd_options: {}
   tasks:
-    - name: Is each part to tune a known one
+    - name: Validate the tune variable
       assert:
         that: tune.matches('^((heartbeat|disk|options|traffic)(,|$))+$')
-        fail_msg: "tune names parts of heartbeat,disk,options,traffic, with commas and no spaces: not {{tune}}"
+        fail_msg: "tune must be a comma-separated subset of heartbeat,disk,options,traffic, without spaces: got {{tune}}"
       run_once: true
 
     - name: Check the cluster health
       etcd.health:
-        allow_alarms: true # a larger quota may be the cure
+        allow_alarms: true # a larger quota may be the fix
       run_once: true
       register: health
 
@@ -42,12 +41,12 @@
       run_once: true
       register: measured
 
-    - name: What is slow
+    - name: Measurement results
       debug:
         msg: "{{measured.verdict}}"
       run_once: true
 
-    - name: Ask who leads
+    - name: Find the leader
       etcd.member:
 
 - name: Tune
@@ -58,7 +57,7 @@
     last: etcd.is_leader
   defaults: *defaults
   tasks:
-    - name: Suit the timers to the network
+    - name: Set the heartbeat interval and election timeout
       etcd.options:
         options:
           heartbeat-interval: "{{measured.first_heartbeat}}"
@@ -71,30 +70,30 @@
         options: "{{etcd_options}}"
       when: tune.contains('options')
 
-    - name: Put etcd first on disk, processor and in memory
+    - name: Set the I/O, CPU and OOM priorities
       etcd.priority:
       when: tune.contains('disk')
 
-    - name: Send to members before clients
+    - name: Prioritize peer traffic
       etcd.traffic:
       when: tune.contains('traffic')
 
     - &fresh
-      name: Does the member run what is on its disk
+      name: Check whether a restart is needed
       etcd.start:
         read_only: true
       register: member
 
     - &others
-      name: The others can do without it meanwhile
+      name: Check that the cluster can spare the member
       assert:
         that: health.voters != 2
         fail_msg: >-
-          the cluster has two members with a vote and needs both: add a third one first, or remove one
+          the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       when: member.fresh == false
 
     - &leader
-      name: Let another member lead
+      name: Transfer leadership
       etcd.leader:
       when: member.fresh == false
 
@@ -111,7 +110,7 @@
     last: etcd.is_leader
   defaults: *defaults
   tasks:
-    - name: Suit the timers to the network
+    - name: Set the heartbeat interval and election timeout
       etcd.options:
         options:
           heartbeat-interval: "{{measured.heartbeat}}"

@@ -1,15 +1,15 @@
-# Takes an etcd cluster from 3.5 up to 3.6, one member at a time, the leader last.
+# Upgrades an etcd cluster from 3.5 to 3.6: one member at a time, leader last.
 #
 #   rappel plan etcd-upgrade-3.5-to-3.6.yml -i INVENTORY -e etcd_archive=/path/to/etcd-v3.6.17-linux-amd64.tar.gz
 #   rappel run plan-….json
 #
-# Every member must run 3.5.32 or later: older ones can bring removed members back, or too many learners.
+# Every member must run 3.5.32 or later: older versions can resurrect removed members or leave too many learners.
 #
-# If it stops, run it again: it does only what is left. The way back, in the middle or after the end, is
-# etcd-downgrade-3.6-to-3.5.yml.
+# After an interruption, run the playbook again: it does only the remaining work. To roll back, during or after the
+# change, run etcd-downgrade-3.6-to-3.5.yml.
 #
-# How to reach the members is read from their own configuration. Variables such as etcd_unit or etcd_start_deadline are
-# explained in an example inventory: rappel playbooks --copy etcd-tls.yml
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml
 
 - import_playbook: etcd/change-version.yml
   vars:

@@ -1,30 +1,29 @@
-# The way of a cluster to a neighbouring minor, or to another patch of its own: one member at a time, the leader last.
-# The playbooks for a step import it and say etcd_from and etcd_to, the two minors, and etcd_way_back, the playbook that
-# gives the step up.
+# Moves a cluster to an adjacent minor version or another patch release: one member at a time, leader last. The
+# importing playbook sets etcd_from and etcd_to (the two minor versions) and etcd_way_back (the rollback playbook).
 
 - name: Before
   hosts: etcd
   become: true
-  defaults: # an inventory, or -e, may say otherwise
+  defaults: # the inventory or -e can override these
     etcd_target: "{{etcd_to}}"
-    etcd_step_version: "{{etcd_target}}" # of this step
-    etcd_archive: "" # needed where a unit starts etcd; where a kubelet does, etcd_target or etcd_image says the image
+    etcd_step_version: "{{etcd_target}}" # the target of this step
+    etcd_archive: "" # required for systemd units; for static pods, etcd_target or etcd_image selects the image
     etcd_image_archive: ""
     etcd_backups: backups
-    etcd_allow_learners: false # true: members without a vote change with the others
-    etcd_allow_packaged: false # true: programs of packages that are not held are replaced too
-    etcd_any_patch: false # true: also patches that are known to harm such a step; to try things out
+    etcd_allow_learners: false # true: change learners too
+    etcd_allow_packaged: false # true: also replace binaries owned by a package that is not held
+    etcd_any_patch: false # true: accept patch releases with known bugs in this step; for testing
   if_stopped: |-
-    no member was restarted by this; to go on: run this playbook again; if a downgrade is enabled by now, to
-    give it up: {{etcd_way_back}}, with the same inventory
+    no member was restarted; to continue: run this playbook again; if a downgrade is already enabled, to
+    roll back: {{etcd_way_back}}, with the same inventory
   tasks:
-    - name: The version to go to is a {{etcd_to}}
+    - name: Check that the target is a {{etcd_to}} release
       assert:
         that: version(etcd_step_version).minor == version(etcd_to).minor
-        fail_msg: this playbook brings members to {{etcd_to}}; leave etcd_target out, or name a patch of {{etcd_to}}
+        fail_msg: this playbook installs {{etcd_to}}; omit etcd_target, or set it to a {{etcd_to}} patch release
       run_once: true
 
-    - name: Check that nothing stands in the way of {{etcd_to}}
+    - name: Run the preflight checks for {{etcd_to}}
       etcd.preflight:
         from: "{{etcd_from}}"
         to: "{{etcd_step_version}}"
@@ -48,8 +47,8 @@
         stage: true
       register: binary
 
-    # Not earlier: the programs go to the hosts by the connections by which it asks, and would make it wait.
-    - name: Watch what clients see
+    # Starts after staging: the uploads share SSH connections with the probes and would delay them.
+    - name: Monitor client availability
       etcd.availability:
         every: 200ms
       run_once: true
@@ -62,7 +61,7 @@
       run_once: true
       when: step.left > 0
 
-    # Not towards 3.4, whose members would end with it.
+    # Skipped for 3.4, whose members would crash on it.
     - name: Enable the downgrade
       etcd.downgrade:
         target: "{{etcd_to}}"
@@ -70,7 +69,7 @@
       run_once: true
       when: version(etcd_to).minor >= 5 && health.newest.minor > version(etcd_to).minor
 
-    - name: Ask who leads
+    - name: Find the leader
       etcd.member:
 
 - name: Roll
@@ -85,16 +84,16 @@
     etcd_archive: ""
     etcd_image_archive: ""
   if_stopped: |-
-    members of both versions can work together meanwhile; how they are: etcd-health.yml, with the same inventory
-    to go on: run this playbook again; to give it up: {{etcd_way_back}}, likewise
+    the cluster can run with mixed versions in the meantime; to check it: etcd-health.yml, with the same inventory
+    to continue: run this playbook again; to roll back: {{etcd_way_back}}, with the same inventory
   tasks:
-    - name: Bring the configuration to {{etcd_to}}
+    - name: Translate the configuration to {{etcd_to}}
       etcd.config:
         from: "{{etcd_from}}"
         to: "{{etcd_step_version}}"
 
-    # With etcd_allow_shared: whatever restarts it next, it must start with this program too.
-    - name: Bring the configuration of others with the same program to {{etcd_to}}
+    # With etcd_allow_shared, other units must be able to start with the new binary at their next restart.
+    - name: Translate the configuration of units sharing the binary to {{etcd_to}}
       etcd.config:
         unit: "{{item}}"
         from: "{{etcd_from}}"
@@ -107,19 +106,19 @@
         archive: "{{etcd_archive}}"
         image_archive: "{{etcd_image_archive}}"
 
-    - name: Does the member run what is on its disk
+    - name: Check whether a restart is needed
       etcd.start:
         read_only: true
       register: member
 
-    - name: Let another member lead
+    - name: Transfer leadership
       etcd.leader:
         to_version: "{{etcd_step_version}}"
       when: member.fresh == false
 
     - name: Restart the member
       etcd.start:
-        alarms: "" # none, as there was none at the beginning
+        alarms: "" # tolerate no alarms: there were none at the start
 
 - name: After
   hosts: etcd
@@ -128,17 +127,17 @@
     etcd_target: "{{etcd_to}}"
     etcd_step_version: "{{etcd_target}}"
   tasks:
-    - name: End the downgrade
+    - name: Finish the downgrade
       etcd.downgrade:
         target: "{{etcd_to}}"
         state: finished
       run_once: true
       when: version(etcd_to).minor >= 5 && version(etcd_from).minor > version(etcd_to).minor
 
-    - name: Have kubeadm keep it
+    - name: Reminder to pin the image in kubeadm
       debug:
         msg: >-
-          kubeadm's next upgrade writes an image of its own into the manifest: set etcd.local.imageTag in its
+          the next kubeadm upgrade will overwrite the image in the manifest: set etcd.local.imageTag in its
           ClusterConfiguration
       when: "!binary.path.startsWith('/')"
 

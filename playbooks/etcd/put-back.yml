@@ -1,13 +1,13 @@
-# The way back of members that were taken down a minor, wholly or in part: one at a time, the leader last. Those whose etcd
-# does not run come first; it is enough that a quorum does. The playbooks for a way back import it and say etcd_from and
-# etcd_to, the two minors.
+# Rolls back a partial or complete downgrade by one minor version: one member at a time, leader last. Members that are
+# down go first; only a quorum needs to be up. The importing playbook sets etcd_from and etcd_to (the two minor
+# versions).
 
 - name: Before
   hosts: etcd
   become: true
-  defaults: # an inventory, or -e, may say otherwise
+  defaults: # the inventory or -e can override these
     etcd_old_archive: ""
-    etcd_any_patch: false # true: also patches that are known to harm such a step
+    etcd_any_patch: false # true: accept patch releases with known bugs in this step
   tasks:
     - name: Check the cluster health
       etcd.health:
@@ -16,11 +16,11 @@
       run_once: true
       register: health
 
-    - name: Check that nothing stands in the way of {{etcd_to}}
+    - name: Run the preflight checks for {{etcd_to}}
       etcd.preflight:
         from: "{{etcd_from}}"
         to: "{{etcd_to}}"
-        back: true # members that are down, and alarms, do not matter
+        back: true # tolerate alarms and members that are down
         any_patch: "{{etcd_any_patch}}"
       run_once: true
 
@@ -38,14 +38,14 @@
       run_once: true
       when: version(etcd_to).minor >= 6
 
-    - name: Leave behind what {{etcd_to}} cannot read
+    - name: Snapshot past log entries that {{etcd_to}} cannot read
       etcd.raft_snapshot:
         version: "{{etcd_to}}"
         archive: "{{etcd_old_archive}}"
       run_once: true
       when: version(etcd_to).minor == 7
 
-    - name: Ask who leads, and who does not answer
+    - name: Find the leader and the members that are down
       etcd.member:
         must_answer: false
 
@@ -54,24 +54,24 @@
   become: true
   strategy:
     serial: 1
-    order: etcd.answers # those that do not come first
+    order: etcd.answers # members that are down go first
     last: etcd.is_leader
   defaults:
     etcd_old_archive: ""
   tasks:
-    - name: Was its configuration changed since it was started
+    - name: Check for changes since the member started
       etcd.start:
         read_only: true
       register: before
 
-    - name: Bring the configuration back to {{etcd_to}}
+    - name: Restore the {{etcd_to}} configuration
       etcd.config:
         from: "{{etcd_from}}"
         to: "{{etcd_to}}"
-        translate: "{{etcd.answers}}" # of one that does not run it is not known which version its options are for
+        translate: "{{etcd.answers}}" # if the member is down, the version its options were written for is unknown
       when: "!etcd.answers || etcd.version.minor == version(etcd_from).minor || before.fresh == false"
 
-    - name: Bring the configuration of others with the same program back to {{etcd_to}}
+    - name: Restore the {{etcd_to}} configuration of units sharing the binary
       etcd.config:
         unit: "{{item}}"
         from: "{{etcd_from}}"
@@ -84,19 +84,19 @@
         back: true
         archive: "{{etcd_old_archive}}"
 
-    - name: Does the member run what is on its disk
+    - name: Check whether a restart is needed
       etcd.start:
         read_only: true
       register: member
 
-    - name: The others can do without it meanwhile
+    - name: Check that the cluster can spare the member
       assert:
         that: health.voters != 2
         fail_msg: >-
-          the cluster has two members with a vote and needs both: add a third one first, or remove one
+          the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       when: etcd.answers && member.fresh == false
 
-    - name: Let another member lead
+    - name: Transfer leadership
       etcd.leader:
         to_version: "{{etcd_to}}"
       when: etcd.answers && member.fresh == false

@@ -1,4 +1,4 @@
-# Three hosts that run the service. Replace the addresses with your own, and `ops` with a user who may sudo.
+# Three hosts that run the service. Replace the addresses with your own, and `ops` with a user who has sudo access.
 all:
   children:
     hello:
@@ -8,6 +8,6 @@ all:
         hello3: {ansible_host: 192.0.2.13}
       vars:
         ansible_user: ops
-        # What is installed; another one for a host of its own goes into that host's variables.
+        # The binary and version to install. Override them per host with host variables.
         program: files/hello
         version: 1.0.0

@@ -1,24 +1,24 @@
-# Rolls a new version of a small systemd service over its hosts, one at a time, the leader last.
+# Rolls a new version of a small systemd service out to its hosts, one at a time, leader last.
 #
-#   rappel check roll.yml -i hosts.yml                    look at the files alone
-#   rappel plan  roll.yml -i hosts.yml -e version=2.0.0   look at the hosts: what would change?
-#   rappel run   roll.yml -i hosts.yml -e version=2.0.0   change them
+#   rappel check roll.yml -i hosts.yml                    validate the files offline
+#   rappel plan  roll.yml -i hosts.yml -e version=2.0.0   show what would change
+#   rappel run   roll.yml -i hosts.yml -e version=2.0.0   apply the changes
 #
-# A host on which anything fails gets its old program and unit back and serves again; those that come
-# after it are not touched.
+# If a task fails, that host is rolled back to its previous binary and unit and serves again. Later hosts are not
+# touched.
 
 - name: Before
   hosts: hello
   tasks:
-    - name: There are enough hosts to take one away
+    - name: Check that the service can spare a host
       assert:
         that: size(groups['hello']) >= 2
-        fail_msg: one of {{inventory_hostname}} and nobody else must not be taken away
+        fail_msg: the only host, {{inventory_hostname}}, must not be taken out of service
       run_once: true
 
-    # The service keeps this file on the host that leads. It only looks, so it is asked again before each
-    # host: a leader that moves during the roll is still the last.
-    - name: Who leads
+    # The service keeps this file on the leader. The task is read-only, so it is repeated before each host: the leader
+    # goes last even if leadership moves during the roll.
+    - name: Find the leader
       command: {argv: [test, -e, /srv/hello/leader], read_only: true, ok: [0, 1]}
       register: leads
 
@@ -32,10 +32,10 @@
     last: leads.rc == 0
     soak: 1s
   tasks:
-    - name: Folder
+    - name: Directory
       file: {path: "{{home}}", state: directory, mode: "0755"}
 
-    - name: Program
+    - name: Binary
       copy: {src: "{{program}}", dest: "{{home}}/hello", mode: "0755"}
 
     - name: Unit
@@ -44,7 +44,7 @@
         dest: /etc/systemd/system/hello.service
         mode: "0644"
 
-    # There are no handlers: it is restarted exactly when what runs is not what is on disk.
+    # No handler is needed: the service is restarted only if its files changed since it started.
     - name: Service
       systemd: {name: hello.service, state: started, enabled: true}
 
@@ -57,5 +57,5 @@
 - name: After
   hosts: hello
   tasks:
-    - name: All serve the same version
+    - name: Verify the version on every host
       command: {argv: [grep, -qx, "{{version}}", /run/hello/version], read_only: true}
