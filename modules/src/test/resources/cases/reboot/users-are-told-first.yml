@@ -6,5 +6,5 @@ reply: |
   units
 undo: steps
 acts:
-  - {kind: CHECK, subject: users, description: "told, and given 60s"}
+  - {kind: CHECK, subject: users, description: "notify, then wait 60s"}
   - {kind: INTERRUPT, subject: host, description: reboot}

@@ -10,7 +10,10 @@ import java.util.Optional;
 public final class PossibleReboot {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** Polls that must find the host running: logind starts a shutdown after it has answered. */
+    /**
+     * The consecutive polls that must find the host running, because logind starts the shutdown
+     * only after replying.
+     */
     private static final int QUIET_POLLS = 3;
 
     private static final String SCHEDULED = "[ -e /run/systemd/shutdown/scheduled ]";
@@ -39,8 +42,8 @@ public final class PossibleReboot {
     }
 
     /**
-     * Waits out a reboot that has begun or that the command scheduled; returns whether there was
-     * one.
+     * Waits for a reboot that is in progress or that the command scheduled; returns whether there
+     * was one.
      */
     public boolean await() throws Failure, InterruptedException {
         RebootWatch watch = new RebootWatch(host, before, timeout, "deadline");
@@ -53,8 +56,8 @@ public final class PossibleReboot {
                     break;
                 }
                 pending = pendingShutdown(now);
-            } catch (Failure away) {
-                pending = Optional.of(RebootWatch.whileAway(away));
+            } catch (Failure failure) {
+                pending = Optional.of(RebootWatch.whileAway(failure));
             }
             quietPolls = pending.isPresent() ? 0 : quietPolls + 1;
             if (quietPolls == QUIET_POLLS) {
@@ -72,7 +75,7 @@ public final class PossibleReboot {
 
     private Optional<String> pendingShutdown(BootState now) throws Failure, InterruptedException {
         if (now.system().equals("stopping")) {
-            return Optional.of("it is going down");
+            return Optional.of("it is shutting down");
         }
         return !scheduledBefore && isScheduled(host)
                 ? Optional.of("a shutdown is scheduled; `shutdown -c` cancels it")

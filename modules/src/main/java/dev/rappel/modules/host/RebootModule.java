@@ -24,15 +24,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reboots a host, and waits until all that ran before runs again. */
+/** Reboots a host and waits until its services are running again. */
 public final class RebootModule implements Module<RebootArguments, BootState> {
     /**
-     * Puts nothing back, as a reboot leaves nothing; but the host has to answer, so that one that
-     * is away does not count as rolled back.
+     * A reboot leaves nothing to restore, but this no-op step requires the host to respond, so that
+     * an unreachable host does not count as rolled back.
      */
     public static final Undo UNDO = new Undo.Steps(List.of(), List.of(ScriptFactory.step(":")));
 
-    /** The field of a result that says that the host was rebooted. */
+    /** The result field that records the reboot. */
     private static final String REBOOTED = "rebooted";
 
     public static final ModuleSpec<RebootArguments> SPEC =
@@ -40,12 +40,13 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                             "reboot",
                             RebootArguments.class,
                             """
-                            The host is rebooted. The task is done once the host has a new boot, systemd has \
-                            started everything that belongs to it, and the services and mounts that were there \
-                            before are there again; units that had failed before do not count. A service that \
-                            runs although it is not enabled is named in the plan, as it will not come back. \
-                            Service guards are asked first; etcd's refuses if a member's data would not be mounted \
-                            again. `etcd.reboot` also checks that the member will start with its configuration.\
+                            Reboots the host. The task is done once the host has booted, systemd has finished \
+                            starting up, and the services and mounts that were active before are active again; \
+                            units that had already failed are ignored. The plan names services that are \
+                            running but not enabled, because they will not come back. Service guards are \
+                            consulted first; etcd's guard refuses if a member's data would not be mounted \
+                            again. `etcd.reboot` also checks that the member will start with its \
+                            configuration.\
                             """,
                             """
                             - name: Boot the new kernel
@@ -62,7 +63,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                             new DeclaredOutput(
                                     "elapsed",
                                     ValueType.Simple.DECIMAL,
-                                    "How long that took, in seconds; 0 for none."));
+                                    "The duration of the reboot in seconds; 0 if there was none."));
 
     @Override
     public ModuleSpec<RebootArguments> spec() {
@@ -71,21 +72,20 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
 
     @Override
     public ObservationMethod<BootState> observe(ModuleCall<RebootArguments> call) {
-        return new ObservationMethod.Scripted<>(
-                question(call.args().onlyIfNeeded()), BootState::read);
+        return new ObservationMethod.Scripted<>(query(call.args().onlyIfNeeded()), BootState::read);
     }
 
-    /** The present boot of a host, for modules that do more around a reboot. */
+    /** Reads a host's current boot state, for modules that build on a reboot. */
     public static BootState look(HostAccess host, boolean needed)
             throws Failure, InterruptedException {
-        return BootState.read(host.run(question(needed)));
+        return BootState.read(host.run(query(needed)));
     }
 
-    private static Script question(boolean needed) {
+    private static Script query(boolean needed) {
         return ScriptFactory.reading(BootState.SCRIPT, Boolean.toString(needed));
     }
 
-    /** Whether new packages need a reboot shows only once they are there. */
+    /** Whether changed packages need a reboot is known only after they are installed. */
     @Override
     public BootState predict(
             BootState observed, ModuleCall<RebootArguments> call, List<Act> earlier) {
@@ -97,7 +97,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                 : observed;
     }
 
-    /** Anything may be another way after a boot, such as what lies in {@code /run}. */
+    /** A reboot can change any state, such as the contents of {@code /run}. */
     @Override
     public boolean changesAnything(ModuleCall<RebootArguments> call, List<Act> acts) {
         return true;
@@ -119,7 +119,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                     Act.quiet(
                             Act.Kind.CHECK,
                             "users",
-                            "told, and given " + args.preRebootDelay() + "s",
+                            "notify, then wait " + args.preRebootDelay() + "s",
                             ScriptFactory.step(
                                     "! command -v wall >/dev/null || printf '%s\\n' \"$1\" | wall",
                                     args.msg())));
@@ -152,7 +152,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
 
         RebootArguments args = call.args();
         if (act.kind() == Act.Kind.CHECK) {
-            StepRunner.run(host, "users were not told", act.steps());
+            StepRunner.run(host, "cannot notify logged-in users", act.steps());
             host.pause(Duration.ofSeconds(args.preRebootDelay()));
             return ModuleCall.nothing();
         }
@@ -161,7 +161,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
         try {
             StepRunner.run(host, host.name() + " was not rebooted", act.steps());
         } catch (Failure failure) {
-            // A host may go down before it has answered; whether it did, its next boot tells.
+            // The host may go down before it responds; the next boot ID shows whether it rebooted.
             if (failure.kind() != Failure.Kind.UNREACHABLE) {
                 throw failure;
             }

@@ -6,68 +6,70 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.HostLocale;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Watches a host that was told to reboot, until it is as it was before. */
+/** Polls a rebooting host until it and its services are back. */
 final class RebootWatch {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The time in which a host that was told to reboot must begin to go down. */
-    private static final Duration GOES_DOWN = Duration.ofSeconds(30);
+    /** The time within which the shutdown must begin. */
+    private static final Duration SHUTDOWN_START_TIMEOUT = Duration.ofSeconds(30);
 
     private final HostAccess host;
     private final BootState before;
-    private final Duration given;
+    private final Duration timeout;
     private final String timeoutArgument;
-    private final long start = System.nanoTime();
+    private final Countdown time;
 
     /**
-     * Begins to count.
+     * Starts the timeout.
      *
-     * @param before the boot that is to end
-     * @param given the time for everything
-     * @param timeoutArgument the task's argument that sets that time
+     * @param before the boot state before the reboot
+     * @param timeout the total time limit
+     * @param timeoutArgument the name of the task argument that sets it
      */
-    RebootWatch(HostAccess host, BootState before, Duration given, String timeoutArgument) {
+    RebootWatch(HostAccess host, BootState before, Duration timeout, String timeoutArgument) {
         this.timeoutArgument = timeoutArgument;
         this.host = host;
         this.before = before;
-        this.given = given;
+        this.timeout = timeout;
+        this.time = new Countdown(timeout);
     }
 
     Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - start);
+        return time.elapsed();
     }
 
-    /** Waits until the host has a new boot, and in it runs all that ran before. */
+    /** Waits until the host has rebooted and everything that ran before is running again. */
     void awaitBoot() throws Failure, InterruptedException {
-        String seen = "it is going down";
-        while (elapsed().compareTo(given) < 0) {
-            pause("rebooting", seen);
+        String status = "it is shutting down";
+        while (!time.isOver()) {
+            pause("rebooting", status);
             BootState now;
             try {
                 now = RebootModule.look(host, false);
             } catch (Failure away) {
-                seen = whileAway(away);
+                status = whileAway(away);
                 continue;
             }
             if (now.id().equals(before.id())) {
-                if (!now.system().equals("stopping") && elapsed().compareTo(GOES_DOWN) > 0) {
+                if (!now.system().equals("stopping")
+                        && elapsed().compareTo(SHUTDOWN_START_TIMEOUT) > 0) {
                     throw Failure.of(Failure.Kind.FAILED, host.name() + " did not reboot")
-                            .why("it was told to, but still runs as before")
+                            .why("the reboot was requested, but the shutdown has not begun")
                             .help(
-                                    "see what blocks it: systemctl list-jobs; systemd-inhibit"
-                                            + " --list");
+                                    "check what blocks it: systemctl list-jobs; systemd-inhibit --list");
                 }
                 continue;
             }
             SequencedMap<String, String> missing = now.missing(before);
             if (now.isStarting() || missing.containsValue("activating")) {
-                seen = "it has booted, and its services are starting";
+                status = "it has booted, and its services are starting";
                 try {
                     host.checkInterruptedMembers();
                 } catch (Failure failure) {
@@ -78,16 +80,16 @@ final class RebootWatch {
             } else if (missing.isEmpty()) {
                 return;
             } else {
-                throw down(missing);
+                throw unitsDown(missing);
             }
         }
-        throw timedOut(seen);
+        throw timedOut(status);
     }
 
-    Failure timedOut(String seen) {
+    Failure timedOut(String status) {
         return Failure.of(Failure.Kind.FAILED, host.name() + " is not back from its reboot")
-                .why("after " + given.toSeconds() + "s: " + seen)
-                .help("look at its console; a slow host needs a longer `" + timeoutArgument + "`");
+                .why("after " + timeout.toSeconds() + "s: " + status)
+                .help("check its console; a slow host needs a longer `" + timeoutArgument + "`");
     }
 
     /** Waits until a user's shell command succeeds. */
@@ -95,43 +97,43 @@ final class RebootWatch {
         Script script =
                 Script.of(
                         HostLocale.SCRIPT + "use_host_locale; exec sh -c \"$1\"",
-                        given,
+                        timeout,
                         new Value.Text(command));
         while (true) {
-            String seen;
+            String status;
             try {
                 ScriptResult reply = host.run(script);
                 if (reply.ok()) {
                     return;
                 }
-                if (elapsed().compareTo(given) > 0) {
+                if (time.isOver()) {
                     throw StepRunner.failure(
-                            host.name() + " has rebooted, and `test_command` does not succeed",
+                            host.name() + " has rebooted, but `test_command` does not succeed",
                             reply);
                 }
-                seen = "`test_command` ends with status " + reply.status();
+                status = "`test_command` exited with status " + reply.status();
             } catch (Failure away) {
-                if (elapsed().compareTo(given) > 0) {
+                if (time.isOver()) {
                     throw away;
                 }
-                seen = whileAway(away);
+                status = whileAway(away);
             }
-            pause("waiting", seen);
+            pause("waiting", status);
         }
     }
 
-    private void pause(String what, String seen) throws InterruptedException {
-        report(what, seen);
-        host.pause(PAUSE);
+    private void pause(String what, String status) throws InterruptedException {
+        report(what, status);
+        host.pause(POLL_INTERVAL);
     }
 
-    void report(String what, String seen) {
-        host.reportProgress(
-                "%s (%d/%ds): %s".formatted(what, elapsed().toSeconds(), given.toSeconds(), seen));
+    void report(String what, String status) {
+        host.reportProgress(what + " " + time + ": " + status);
     }
 
     /**
-     * A host that boots may answer in any way, but another run there does not go away by itself.
+     * Describes a failure during the reboot, when any error is expected. Rethrows if another run
+     * holds the host's lock, which waiting will not fix.
      */
     static String whileAway(Failure away) throws Failure {
         if (away.kind() == Failure.Kind.LOCKED) {
@@ -140,15 +142,13 @@ final class RebootWatch {
         return away.getMessage();
     }
 
-    private Failure down(SequencedMap<String, String> missing) throws InterruptedException {
+    private Failure unitsDown(SequencedMap<String, String> missing) throws InterruptedException {
         List<String> states =
                 missing.entrySet().stream().map(u -> u.getKey() + " is " + u.getValue()).toList();
         Failure failure =
                 Failure.of(
                                 Failure.Kind.FAILED,
-                                host.name()
-                                        + " has rebooted, but not everything that ran before"
-                                        + " runs again")
+                                host.name() + " has rebooted, but some units did not come back")
                         .why(String.join(", ", states))
                         .help("systemctl status " + String.join(" ", missing.sequencedKeySet()));
         try {
@@ -158,7 +158,7 @@ final class RebootWatch {
                                             "journalctl -q --no-pager -b -n 12 -o cat -u \"$1\"",
                                             missing.firstEntry().getKey()))
                             .lastLines());
-        } catch (Failure unread) {
+        } catch (Failure ignored) {
             return failure;
         }
     }
