@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -89,11 +90,11 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
      */
     private static ClusterState settled(HostAccess host, ModuleCall<HealthArguments> call)
             throws Failure, InterruptedException {
-        long begin = System.nanoTime();
+        Countdown countdown = new Countdown(ELECTION);
         ClusterState cluster = ClusterQuery.at(host, connections(call));
         while (call.args().timeout().isZero()
                 && ClusterHealthCheck.isElecting(cluster)
-                && System.nanoTime() - begin < ELECTION.toNanos()) {
+                && !countdown.isOver()) {
             host.reportProgress(
                     "waiting up to "
                             + ELECTION.toSeconds()

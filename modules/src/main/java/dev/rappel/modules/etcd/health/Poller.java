@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.health;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import java.time.Duration;
 import java.util.List;
@@ -39,25 +40,18 @@ public final class Poller {
     public static void until(
             HostAccess host, Duration timeout, Rest rest, String otherwise, Look look)
             throws Failure, InterruptedException {
-        long begin = System.nanoTime();
+        Countdown countdown = new Countdown(timeout);
         while (true) {
             List<ClusterProblem> findings = look.findings();
             if (findings.isEmpty()) {
                 return;
             }
-            Duration gone = Duration.ofNanos(System.nanoTime() - begin);
-            if (gone.compareTo(timeout) > 0) {
+            if (countdown.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, otherwise)
                         .why(ClusterProblem.seen(findings))
                         .help(ClusterProblem.help(findings));
             }
-            host.reportProgress(
-                    "waiting ("
-                            + gone.toSeconds()
-                            + "/"
-                            + timeout.toSeconds()
-                            + "s): "
-                            + ClusterProblem.seen(findings));
+            host.reportProgress("waiting " + countdown + ": " + ClusterProblem.seen(findings));
             rest.rest();
         }
     }

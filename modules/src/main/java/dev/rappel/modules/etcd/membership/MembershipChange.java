@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -55,7 +56,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      */
     void until(Predicate<List<ListedMember>> done, Duration patience, Call call)
             throws Failure, InterruptedException {
-        long begin = System.nanoTime();
+        Countdown countdown = new Countdown(patience);
         while (true) {
             ClusterState cluster = ClusterQuery.at(host, connections);
             if (!cluster.listed().isEmpty() && done.test(cluster.listed())) {
@@ -65,15 +66,13 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                     MemberConnector.open(speaker(cluster, host.partitionHosts()), connections)) {
                 call.to(member);
             } catch (Failure refused) {
-                Duration gone = Duration.ofNanos(System.nanoTime() - begin);
+
                 if (refused.kind() == Failure.Kind.UNREACHABLE
                         || !TRANSIENT.contains(refused.reason())
-                        || gone.compareTo(patience) > 0) {
+                        || countdown.isOver()) {
                     throw refused;
                 }
-                host.reportProgress(
-                        "waiting (%d/%ds): %s"
-                                .formatted(gone.toSeconds(), patience.toSeconds(), refused.why()));
+                host.reportProgress("waiting " + countdown + ": " + refused.why());
                 host.pause(PAUSE);
             }
         }
@@ -88,9 +87,9 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                 list -> list.stream().noneMatch(m -> m.id() == id),
                 REMOVAL,
                 member -> member.remove(id));
-        long begin = System.nanoTime();
+        Countdown countdown = new Countdown(REMOVAL);
         while (!isKnown(ClusterQuery.at(host, connections), id)) {
-            if (System.nanoTime() - begin > REMOVAL.toNanos()) {
+            if (countdown.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, "the cluster's members were not changed")
                         .why("no other member knows yet that " + MemberStatus.hex(id) + " has left")
                         .help("look at the cluster: etcdctl member list");
