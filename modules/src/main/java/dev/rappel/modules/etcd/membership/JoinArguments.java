@@ -17,59 +17,56 @@ import java.util.Set;
 /** Arguments of {@code etcd.join}. */
 public record JoinArguments(
         @Doc(
-                        "The certificates and keys of new members, as `etcd.renewal_preflight` has new"
-                                + " files: in a folder for each host, named as on the host.")
+                        "Directory with the certificates and keys of new members, laid out as for `etcd.renewal_preflight`: one subdirectory per host, with the file names used on the host.")
                 @DefaultFromVariable("etcd_certificates")
                 @ExampleValue("certificates")
                 Optional<Path> certificates,
         @Doc(
-                        "The DNS name or IP address at which members and clients reach the new one. Where it is"
-                                + " not given: the one with which its host reaches them.")
+                        "The DNS name or IP address at which peers and clients reach the new member. Defaults to the source address of its host's route to them.")
                 @DefaultFromVariable("etcd_address")
                 @ExampleValue("10.0.0.14")
                 Optional<String> address,
-        @Doc("Members that are to leave, as for `etcd.leave`; their hosts do not join.")
+        @Doc("Members to be removed, as for `etcd.leave`; their hosts do not join.")
                 @DefaultFromVariable(RemovalArguments.VARIABLE)
                 @ExampleValue("etcd2")
                 Optional<String> leaving,
-        @Doc("How long the new member may take to get all data, before it has a vote.")
+        @Doc("How long the learner may take to catch up before it is promoted.")
                 @DefaultFromVariable("etcd_join_timeout")
                 @DefaultValue("30m")
                 @ExampleValue("2h")
                 Duration timeout,
         @Doc(
-                        "How long the new member may take to start. Where it is not given: 3 minutes,"
-                                + " or 3 for each gigabyte of data, which it gets before it serves.")
+                        "How long the new member may take to start. Defaults to 3 minutes, or 3 minutes per gigabyte of data, which it must receive before it serves.")
                 @DefaultFromVariable("etcd_start_deadline")
                 @ExampleValue("15m")
                 Optional<Duration> deadline,
         @FlattenedRecord MemberAccess access) {
-    /** A slow disk writes that much in a second. */
-    private static final long SLOW = 5_000_000;
+    /** The write throughput of a slow disk. */
+    private static final long SLOW_DISK_BYTES_PER_SECOND = 5_000_000;
 
     /**
-     * The call that starts the member.
+     * Builds the module call that starts the member.
      *
-     * @param data the bytes that it gets from the others before it serves
-     * @param own how long it may take by its unit's own limit
+     * @param data the number of bytes it receives from its peers before it serves
+     * @param unitTimeout the start timeout of its unit
      */
     static ModuleCall<MemberRestartArguments> start(
-            ModuleCall<JoinArguments> call, long data, Duration own) {
+            ModuleCall<JoinArguments> call, long data, Duration unitTimeout) {
         return new ModuleCall<>(
-                call.args().start(data, own),
+                call.args().start(data, unitTimeout),
                 Map.of(),
                 Map.of(),
                 Map.of(),
                 Set.of(),
                 Optional.empty(),
-                host -> Optional.of(call.on(host).start(data, own)));
+                host -> Optional.of(call.on(host).start(data, unitTimeout)));
     }
 
-    /** Without much data the unit's own limits are as good. */
-    MemberRestartArguments start(long data, Duration own) {
-        Duration needed = Duration.ofSeconds(data / SLOW);
+    /** Keeps the unit's own timeout unless transferring the data may take longer. */
+    MemberRestartArguments start(long data, Duration unitTimeout) {
+        Duration needed = Duration.ofSeconds(data / SLOW_DISK_BYTES_PER_SECOND);
         return new MemberRestartArguments(
-                deadline.or(() -> Optional.of(needed).filter(n -> n.compareTo(own) > 0)),
+                deadline.or(() -> Optional.of(needed).filter(n -> n.compareTo(unitTimeout) > 0)),
                 false,
                 false,
                 Optional.empty(),

@@ -34,12 +34,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Adds a host to the cluster, as a member with a vote. */
+/** Adds a host to the cluster as a voting member. */
 public final class JoinModule implements Module<JoinArguments, JoinModule.State> {
     /**
-     * @param left what is to be done until it has
-     * @param refusal why it cannot have one
-     * @param warnings about the cluster as the play leaves it
+     * @param left the acts that remain until the host runs a voter
+     * @param refusal why the host cannot join
+     * @param warnings warnings about the state of the cluster after the play
      */
     public record State(List<Act> left, Optional<Failure> refusal, List<String> warnings) {
         private static final State DONE = new State(List.of(), Optional.empty(), List.of());
@@ -55,29 +55,29 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                     "etcd.join",
                     JoinArguments.class,
                     """
-                    The host has a member of the cluster, with a vote. Where it has none, it gets the \
-                    program, unit and options of a healthy member, with names and addresses of its own; the \
-                    new member joins as a learner, with an empty data folder, and has a vote once it has all \
-                    data. Certificates and keys come from a folder of yours.\
+                    Adds the host to the cluster as a voting member. A host without a member gets the binary, \
+                    unit and options of a healthy member, with its own names and addresses. The new member joins \
+                    as a learner with an empty data directory, and is promoted once it has caught up. \
+                    Certificates and keys come from a directory that you provide.\
                     """,
                     """
-                    - name: Make a member of the new host
+                    - name: Add the new host to the cluster
                       etcd.join:
                         certificates: certificates
                       become: true
                     """);
 
-    /** etcd wants all members to have been in touch for 5 seconds. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** etcd rejects membership changes until all members have been connected for 5 seconds. */
+    private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final long LARGEST_PROGRAM = 256 << 20;
+    private static final long MAX_BINARY_SIZE = 256 << 20;
 
     private final MemberDiscovery discovery;
     private final MemberRestartModule start;
 
     /**
-     * @param discovery finds programs and configuration of members
-     * @param start starts the new one
+     * @param discovery finds the binaries and configuration of members
+     * @param start starts the new member
      */
     public JoinModule(MemberDiscovery discovery, MemberRestartModule start) {
         this.discovery = discovery;
@@ -115,7 +115,8 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                 if (refused.kind() == Failure.Kind.UNREACHABLE) {
                     throw refused;
                 }
-                // No earlier task takes the reason away: those that it does are left out here.
+                // No earlier task can lift this refusal: the planner already skips the causes that
+                // they remove.
                 return new State(List.of(), Optional.of(refused), List.of());
             }
         });
@@ -186,7 +187,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                 case JoinStep.Add(List<String> urls) ->
                         change.until(
                                 list -> list.stream().anyMatch(m -> m.peerUrls().equals(urls)),
-                                PATIENCE,
+                                MEMBERSHIP_TIMEOUT,
                                 member -> member.addLearner(urls));
                 case JoinStep.Start() -> {
                     DiscoveredMember member = discovery.on(host, call.args().access().unit());
@@ -200,7 +201,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                                     host,
                                     connections(call),
                                     ClusterQuery.at(host, connections(call)))
-                            .verify(host, call.args().deadline().orElse(PATIENCE));
+                            .verify(host, call.args().deadline().orElse(MEMBERSHIP_TIMEOUT));
                     change.until(
                             list -> learner(list, urls).isEmpty(),
                             call.args().timeout(),
@@ -232,7 +233,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         return list.stream().filter(m -> m.learner() && m.peerUrls().equals(peerUrls)).findFirst();
     }
 
-    /** By way of this machine: hosts need no way to log in to each other. */
+    /** Copies through the controller, so that hosts need no SSH access to each other. */
     private static void copy(HostAccess host, JoinStep.CopyFile copy)
             throws Failure, InterruptedException {
         String from = copy.host();
@@ -245,7 +246,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         try {
             Path file = Files.createTempFile("etcd", "");
             try {
-                Files.write(file, source.read(path, LARGEST_PROGRAM).orElseThrow());
+                Files.write(file, source.read(path, MAX_BINARY_SIZE).orElseThrow());
                 FileContent content =
                         new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
                 host.upload(
@@ -266,7 +267,8 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
 
     @Override
     public Undo undo(State before, ModuleCall<JoinArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible("it has no vote before it serves, and goes on when run again");
+        return new Undo.Impossible(
+                "the member is not promoted until it serves, and a rerun resumes the join");
     }
 
     @Override

@@ -33,11 +33,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Works out what makes a member of a host without one, after the example of a healthy member. What
- * an earlier run has done already is left out.
+ * Plans the join of a host, using a healthy member as the template. Skips the steps that an earlier
+ * run completed.
  *
- * @param cluster as it is now
- * @param leaving the members that are to leave
+ * @param cluster the current cluster state
+ * @param leaving the members to be removed
  */
 record JoinPlanner(
         HostAccess host,
@@ -47,16 +47,16 @@ record JoinPlanner(
         MembersToRemove leaving) {
 
     /**
-     * The acts, in their order; none where the host is that of a member which leaves.
+     * Returns the acts in order; none if the host's member is being removed.
      *
-     * @throws Failure of kind REFUSED where the host cannot join
+     * @throws Failure of kind REFUSED if the host cannot join
      */
     List<Act> acts() throws Failure, InterruptedException {
-        DiscoveredMember blank = discover(host);
-        if (leaving.concern(host.name(), blank)) {
+        DiscoveredMember newHost = discover(host);
+        if (leaving.concern(host.name(), newHost)) {
             return List.of();
         }
-        MemberReport.Answered example =
+        MemberReport.Answered template =
                 JoinVersions.template(cluster)
                         .orElseThrow(() ->
                                 refused(
@@ -64,48 +64,48 @@ record JoinPlanner(
                                         "start the members first"));
         HostAccess source =
                 host.partitionHosts().stream()
-                        .filter(h -> h.name().equals(example.host()))
+                        .filter(h -> h.name().equals(template.host()))
                         .findFirst()
                         .orElseThrow();
         ListedMember listed =
                 cluster.listed().stream()
-                        .filter(m -> m.id() == example.status().id())
+                        .filter(m -> m.id() == template.status().id())
                         .findFirst()
                         .orElseThrow();
         DiscoveredMember member = discover(source);
-        checkAddresses(stay());
-        MinorVersion minor = minor(member, blank);
+        checkAddresses(remainingMembers());
+        MinorVersion minor = minor(member, newHost);
         MemberConfig config = member.config(minor);
-        checkVersion(example, minor);
+        checkVersion(template, minor);
         NewMemberAddresses addresses = new NewMemberAddresses(host, source, call.args().address());
         List<String> learnerUrls =
-                stay().stream()
+                remainingMembers().stream()
                         .filter(m -> host.name().equals(leaving.learnerHosts().get(m.id())))
                         .findFirst()
                         .map(ListedMember::peerUrls)
                         .orElse(List.of());
         NameAndAddressMapping own =
                 addresses.map(
-                        names(listed, source.name(), member.node(), blank.node()),
+                        names(listed, source.name(), member.node(), newHost.node()),
                         config,
                         listed.peerUrls(),
                         learnerUrls);
         String name = own.name(listed.name());
         List<String> peerUrls = listed.peerUrls().stream().map(own::urls).toList();
-        Optional<ListedMember> begun =
-                stay().stream().filter(m -> m.peerUrls().equals(peerUrls)).findFirst();
-        checkMembers(name, begun);
-        addresses.checkResolves(stay());
+        Optional<ListedMember> existingLearner =
+                remainingMembers().stream().filter(m -> m.peerUrls().equals(peerUrls)).findFirst();
+        checkMembers(name, existingLearner);
+        addresses.checkResolves(remainingMembers());
         boolean cancel =
                 JoinVersions.mustCancelDowngrade(
-                        cluster, stay().stream().filter(m -> !m.learner()).count());
+                        cluster, remainingMembers().stream().filter(m -> !m.learner()).count());
         ReferencedFiles references =
                 new ReferencedFiles(
                         config,
                         member.process().map(DiscoveredMember.RunningMember::folder).orElse("/"));
         List<Act> acts = new ArrayList<>();
-        if (begun.isEmpty()) {
-            clearHost(blank, references, own).ifPresent(acts::add);
+        if (existingLearner.isEmpty()) {
+            clearHost(newHost, references, own).ifPresent(acts::add);
         }
         NewMemberConfig written =
                 NewMemberConfig.derive(config, minor, own, initialCluster(name, peerUrls));
@@ -123,7 +123,7 @@ record JoinPlanner(
         if (cancel) {
             acts.add(JoinStep.CancelDowngrade.act());
         }
-        if (begun.isEmpty()) {
+        if (existingLearner.isEmpty()) {
             acts.add(JoinStep.Add.act(name, peerUrls));
         }
         acts.add(JoinStep.Start.act(member.unit(), copy.paths()));
@@ -131,8 +131,8 @@ record JoinPlanner(
         return acts;
     }
 
-    /** The members that will be there with the new one. */
-    private List<ListedMember> stay() {
+    /** The members that remain in the cluster when the new one joins. */
+    private List<ListedMember> remainingMembers() {
         List<ListedMember> lost = leaving.lost();
         return cluster.listed().stream().filter(m -> !lost.contains(m)).toList();
     }
@@ -142,11 +142,11 @@ record JoinPlanner(
         return discovery.on(at, unit);
     }
 
-    private MinorVersion minor(DiscoveredMember member, DiscoveredMember blank) throws Failure {
-        if (!member.arch().equals(blank.arch())) {
+    private MinorVersion minor(DiscoveredMember member, DiscoveredMember newHost) throws Failure {
+        if (!member.arch().equals(newHost.arch())) {
             throw refused(
-                    "the other members' programs are for %s, and the host is %s"
-                            .formatted(member.arch(), blank.arch()),
+                    "the other members' binaries are built for %s, but the host is %s"
+                            .formatted(member.arch(), newHost.arch()),
                     "use hosts of one architecture");
         }
         return member.installed()
@@ -154,49 +154,47 @@ record JoinPlanner(
                 .filter(m -> ConfigTranslator.knows(m, m))
                 .orElseThrow(() ->
                         refused(
-                                "the version of the other members is not known",
-                                "see their program: systemctl cat " + member.unit()));
+                                "cannot determine the version of the other members",
+                                "check their binary: systemctl cat " + member.unit()));
     }
 
     /**
-     * Checks that members can be reached from other hosts. One that was made without a word of its
-     * address is at {@code localhost}, which is enough for it alone.
+     * Checks that members are reachable from other hosts. A member bootstrapped without a peer URL
+     * advertises {@code localhost}, which only works for a single-member cluster.
      */
     static void checkAddresses(List<ListedMember> members) throws Failure {
         for (ListedMember member : members) {
-            // They try one address after the other (server/etcdserver/api/rafthttp/urlpick.go).
+            // Peers try each URL in turn (server/etcdserver/api/rafthttp/urlpick.go).
             if (member.peerUrls().stream().allMatch(Endpoint::isLocalUrl)) {
                 throw refused(
-                        "other members would look for %s at %s"
+                        "other members cannot reach %s at %s"
                                 .formatted(
                                         MembersToRemove.name(member),
                                         String.join(", ", member.peerUrls())),
-                        "set its listen-peer-urls and initial-advertise-peer-urls to an address that"
-                                + " they reach, restart it, then: etcdctl member update "
+                        "set its listen-peer-urls and initial-advertise-peer-urls to a reachable address, restart it, then: etcdctl member update "
                                 + MemberStatus.hex(member.id())
                                 + " --peer-urls=URL");
             }
         }
     }
 
-    /** etcd takes nobody in while a member is away. */
-    private void checkMembers(String name, Optional<ListedMember> begun) throws Failure {
-        for (ListedMember other : stay()) {
-            boolean itself = begun.equals(Optional.of(other));
+    /** etcd refuses to add a member while another is down. */
+    private void checkMembers(String name, Optional<ListedMember> existingLearner) throws Failure {
+        for (ListedMember other : remainingMembers()) {
+            boolean itself = existingLearner.equals(Optional.of(other));
             String learnerHost = leaving.learnerHosts().get(other.id());
             if (learnerHost != null && !itself) {
                 checkJoinsEarlier(other, learnerHost);
             } else if (MembersToRemove.isAway(other, cluster) && !(itself && other.learner())) {
                 throw refused(
-                        "the member %s serves on no host of this play, and others join only while all serve"
+                        "member %s is not serving on any host of this play, and no member can join while one is down"
                                 .formatted(MembersToRemove.names(List.of(other))),
-                        "start it, or add its host; if it is lost for good: -e etcd_remove="
+                        "start it, or add its host to the play; if it is permanently lost: -e etcd_remove="
                                 + MembersToRemove.name(other));
             } else if (!itself && other.name().equals(name)) {
                 throw refused(
-                        "there is another member called " + name,
-                        "give the host another name, or remove that member: -e etcd_remove="
-                                + name);
+                        "another member is already named " + name,
+                        "rename the host, or remove that member: -e etcd_remove=" + name);
             }
         }
     }
@@ -208,7 +206,7 @@ record JoinPlanner(
             throw refused(
                     "an earlier run added this host as a learner at another address: "
                             + String.join(",", learner.peerUrls()),
-                    "use that address, or give up that join: -e etcd_remove=" + learnerHost);
+                    "use that address, or abandon that join: -e etcd_remove=" + learnerHost);
         } else if (order.indexOf(learnerHost) > order.indexOf(host.name())) {
             throw refused(
                     learnerHost + " has not finished joining",
@@ -224,7 +222,7 @@ record JoinPlanner(
             throw refused(
                     "%s runs %s, but its binary on disk is already %s"
                             .formatted(template.host(), template.status().version(), installed),
-                    "put the binary and configuration that it runs back on that host: the new member is copied from it");
+                    "restore the running version's binary and configuration on that host: the new member is copied from it");
         }
         if (PendingDowngradeProbe.pending(
                         host, MemberAccessByHost.of(call, JoinArguments::access), cluster)
@@ -256,22 +254,22 @@ record JoinPlanner(
         if (shown.isPresent()) {
             shown.get().answers(peerUrls);
         }
-        // Since 3.5 a member may have another one for calling the others.
+        // Since 3.5 a member may use a separate client certificate for outgoing peer connections.
         Optional<PeerCertificateCheck> own =
                 certificate("peer-client-", references, copy).or(() -> shown);
         if (own.isPresent()) {
-            own.get().calls(peerUrls, stay());
+            own.get().calls(peerUrls, remainingMembers());
         }
     }
 
     /**
-     * @param whom the beginning of the options that name certificate and key
+     * @param prefix the prefix of the certificate and key options
      */
     private Optional<PeerCertificateCheck> certificate(
-            String whom, ReferencedFiles references, NewMemberSetup copy)
+            String prefix, ReferencedFiles references, NewMemberSetup copy)
             throws Failure, InterruptedException {
-        Optional<PemReader> shown = pem(whom + "cert-file", references, copy);
-        Optional<PemReader> key = pem(whom + "key-file", references, copy);
+        Optional<PemReader> shown = pem(prefix + "cert-file", references, copy);
+        Optional<PemReader> key = pem(prefix + "key-file", references, copy);
         return shown.isEmpty() || key.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -290,14 +288,15 @@ record JoinPlanner(
     }
 
     /**
-     * Checks that the host has no other member or its data, with which the new one would not start.
+     * Checks that the host has no other member or leftover data, which would keep the new member
+     * from starting.
      *
      * @return the act that retires the package's default member, if one runs
      */
     private Optional<Act> clearHost(
-            DiscoveredMember blank, ReferencedFiles references, NameAndAddressMapping own)
+            DiscoveredMember newHost, ReferencedFiles references, NameAndAddressMapping own)
             throws Failure, InterruptedException {
-        Optional<String> defaultData = defaultMemberData(blank);
+        Optional<String> defaultData = defaultMemberData(newHost);
         String script = ScriptFactory.text(JoinPlanner.class, "holds.sh");
         String data =
                 references
@@ -311,14 +310,14 @@ record JoinPlanner(
                 host.run(ScriptFactory.reading(script, data, wal)).out().lines().toList();
         if (!held.isEmpty()) {
             throw refused(
-                    "there is data of an earlier member in " + String.join(" and ", held),
-                    "put it aside with -e etcd_remove=%s, then run this again without that"
+                    "found data of an earlier member in " + String.join(" and ", held),
+                    "move it aside with -e etcd_remove=%s, then run again without that option"
                             .formatted(host.name()));
-        } else if (defaultData.isEmpty() && blank.process().isPresent()) {
+        } else if (defaultData.isEmpty() && newHost.process().isPresent()) {
             throw refused(
                     "%s already runs an etcd that is not a member of this cluster"
-                            .formatted(blank.unit()),
-                    "stop it and move its data aside with -e etcd_remove=%s, then run this again without that"
+                            .formatted(newHost.unit()),
+                    "stop it and move its data aside with -e etcd_remove=%s, then run again without that option"
                             .formatted(host.name()));
         }
         return defaultData.map(directory ->
@@ -330,18 +329,18 @@ record JoinPlanner(
                                 + "/member.removed-DATE",
                         ScriptFactory.step(
                                 ScriptFactory.text(JoinPlanner.class, "aside.sh"),
-                                blank.unit(),
+                                newHost.unit(),
                                 directory,
                                 "")));
     }
 
-    private Optional<String> defaultMemberData(DiscoveredMember blank)
+    private Optional<String> defaultMemberData(DiscoveredMember newHost)
             throws Failure, InterruptedException {
         boolean runsDefault =
-                blank.process().isPresent()
+                newHost.process().isPresent()
                         && ClusterQuery.runsEmptyDefaultMember(
                                 host, MemberAccessByHost.of(call, JoinArguments::access));
-        return blank.data().stream()
+        return newHost.data().stream()
                 .filter(directory -> runsDefault && directory.isOpen())
                 .findFirst()
                 .map(directory -> directory.path().replaceFirst("/+$", ""));
@@ -349,7 +348,7 @@ record JoinPlanner(
 
     private String initialCluster(String name, List<String> peerUrls) {
         Stream<String> others =
-                stay().stream()
+                remainingMembers().stream()
                         .filter(m -> !m.peerUrls().equals(peerUrls))
                         .flatMap(m ->
                                 m.peerUrls().stream()

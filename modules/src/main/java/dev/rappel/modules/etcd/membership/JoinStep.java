@@ -13,16 +13,14 @@ sealed interface JoinStep extends Effect {
     String CLUSTER = "cluster";
 
     /**
-     * A file is copied from another host, byte for byte.
+     * Copies a file from another host, byte for byte.
      *
-     * @param host its name in the inventory
+     * @param host the inventory name of the source host
      */
     record CopyFile(String host, String from, String to, MemberFileOwnership.Rights rights)
             implements JoinStep {}
 
-    /**
-     * The cluster's downgrade is cancelled: while one is enabled, no member can start without data.
-     */
+    /** Cancels the cluster's downgrade: while one is enabled, no member can start without data. */
     record CancelDowngrade() implements JoinStep {
         @Override
         public Map<String, String> details() {
@@ -38,7 +36,7 @@ sealed interface JoinStep extends Effect {
         }
     }
 
-    /** The cluster gets to know of the member, which has no vote yet. */
+    /** Adds the member to the cluster as a learner. */
     record Add(List<String> peerUrls) implements JoinStep {
         @Override
         public Map<String, String> details() {
@@ -54,24 +52,25 @@ sealed interface JoinStep extends Effect {
         }
     }
 
-    /** The member starts, and serves. */
+    /** Starts the member and waits until it serves. */
     record Start() implements JoinStep {
         /**
-         * @param files those of its configuration
+         * @param files the member's configuration files
          */
         static Act act(String unit, Collection<String> files) {
             String script = ScriptFactory.text(JoinStep.class, "enable.sh");
-            String[] words = Stream.concat(Stream.of(unit), files.stream()).toArray(String[]::new);
+            String[] arguments =
+                    Stream.concat(Stream.of(unit), files.stream()).toArray(String[]::new);
             return Act.quiet(
                             Act.Kind.CHANGE,
                             unit,
                             "enabled and started",
-                            ScriptFactory.step(script, words))
+                            ScriptFactory.step(script, arguments))
                     .having(List.of(new Start()));
         }
     }
 
-    /** The member gets a vote once it has all data. */
+    /** Promotes the learner once it has caught up. */
     record Promote(List<String> peerUrls) implements JoinStep {
         @Override
         public Map<String, String> details() {
@@ -79,7 +78,10 @@ sealed interface JoinStep extends Effect {
         }
 
         static Act act(String name, List<String> peerUrls) {
-            return Act.quiet(Act.Kind.CHANGE, CLUSTER, name + " has a vote once it has all data")
+            return Act.quiet(
+                            Act.Kind.CHANGE,
+                            CLUSTER,
+                            name + " promoted to voter once it has caught up")
                     .having(List.of(new Promote(peerUrls)));
         }
     }

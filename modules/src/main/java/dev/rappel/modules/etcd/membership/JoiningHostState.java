@@ -11,29 +11,33 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The part of a member that is on a host already.
+ * The parts of a member's setup that already exist on a host.
  *
- * @param user whether its user is
- * @param files the SHA-256 of files, by path
+ * @param user whether the member's user exists
+ * @param files the SHA-256 of each file, by path
  */
 record JoiningHostState(boolean user, Map<String, String> files, Set<String> folders) {
-    private static final int DIGITS = 64;
+    private static final int SHA256_LENGTH = 64;
 
     /**
-     * @param user the member's; empty for root
+     * @param user the member's user; empty for root
      */
     static JoiningHostState of(HostAccess host, String user, Collection<String> paths)
             throws Failure, InterruptedException {
-        String[] words = Stream.concat(Stream.of(user), paths.stream()).toArray(String[]::new);
+        String[] arguments = Stream.concat(Stream.of(user), paths.stream()).toArray(String[]::new);
         boolean known = false;
         Map<String, String> files = new HashMap<>();
         Set<String> folders = new HashSet<>();
         String script = ScriptFactory.text(JoiningHostState.class, "present.sh");
-        for (String line : host.run(ScriptFactory.reading(script, words)).out().lines().toList()) {
+        for (String line :
+                host.run(ScriptFactory.reading(script, arguments)).out().lines().toList()) {
             String rest = line.substring(line.indexOf(' ') + 1);
             switch (line.substring(0, line.indexOf(' '))) {
                 case "user" -> known = true;
-                case "file" -> files.put(rest.substring(DIGITS + 1), rest.substring(0, DIGITS));
+                case "file" ->
+                        files.put(
+                                rest.substring(SHA256_LENGTH + 1),
+                                rest.substring(0, SHA256_LENGTH));
                 default -> folders.add(rest);
             }
         }

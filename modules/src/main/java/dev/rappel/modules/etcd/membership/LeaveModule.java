@@ -38,14 +38,14 @@ import java.util.stream.Collectors;
 /** Stops the member of a host, removes it from the cluster and keeps its data. */
 public final class LeaveModule implements Module<RemovalArguments, LeaveModule.State> {
     /**
-     * The host of the member that leaves; {@link #OTHER} for all others.
+     * The state of the leaving member's host; {@link #OTHER} for all other hosts.
      *
-     * @param member its entry in the cluster's list, while it serves
-     * @param voters how many members have a vote without it, those that join before it included
-     * @param on whether the unit runs, or starts with the host
-     * @param data the folder of its data; empty where it is not known
-     * @param wal the folder of its log, where that is another one
-     * @param held the folders that hold data of it
+     * @param member its entry in the member list, while it serves
+     * @param voters the number of voters after the removal, including those that join first
+     * @param on whether the unit is active or enabled
+     * @param data the data directory; empty if unknown
+     * @param wal the WAL directory, if separate
+     * @param held the directories that contain its data
      */
     public record State(
             Optional<ListedMember> member,
@@ -68,24 +68,23 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                     "etcd.leave",
                     RemovalArguments.class,
                     """
-                    The member that is named is no member any more: it hands leadership over, is stopped and \
-                    removed from the cluster's list; its unit is disabled and its data kept under another \
-                    name. Right before, the cluster is asked whether it can spare the member. Other hosts stay \
-                    as they are.\
+                    Removes the named member: transfers leadership, stops it and removes it from the member \
+                    list, then disables its unit and renames its data. A guard checks just beforehand that the \
+                    cluster can spare the member. Other hosts are not changed.\
                     """,
                     """
-                    - name: Let the member of the old host go
+                    - name: Remove the member of the old host
                       etcd.leave:
                         member: etcd2
                       become: true
                     """);
 
-    private static final Duration STOP = Duration.ofMinutes(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
     private final MemberDiscovery discovery;
 
     /**
-     * @param discovery finds the unit and the folders of members
+     * @param discovery finds the unit and directories of members
      */
     public LeaveModule(MemberDiscovery discovery) {
         this.discovery = discovery;
@@ -104,10 +103,10 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     public ObservationMethod<State> observe(ModuleCall<RemovalArguments> call) {
         return call.args().names().isEmpty()
                 ? new ObservationMethod.Known<>(State.OTHER)
-                : new ObservationMethod.Direct<>(host -> look(host, call));
+                : new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
 
-    private State look(HostAccess host, ModuleCall<RemovalArguments> call)
+    private State inspect(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections(call));
         MembersToRemove leaving =
@@ -123,7 +122,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         if (leaving.on(host.name()).isPresent() && member.isPod()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the member is kubeadm's, which removes it itself")
+                            "the member is managed by kubeadm, which must remove it")
                     .help("run kubeadm reset on " + host.name());
         }
         Optional<MemberConfig> config =
@@ -155,7 +154,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         String wal = config.get().value("wal-dir").filter(w -> w.startsWith("/")).orElse("");
         return new State(
                 leaving.on(host.name()).filter(m -> !MembersToRemove.isAway(m, cluster)),
-                votersThen(cluster, leaving),
+                votersAfterRemoval(cluster, leaving),
                 member.unit(),
                 !member.property("ActiveState").matches("inactive|failed")
                         || member.property("UnitFileState").startsWith("enabled"),
@@ -164,8 +163,11 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                 host.run(ScriptFactory.reading(script("holds.sh"), data, wal)).lines());
     }
 
-    /** While a plan is made, learners have no vote yet, and hosts without a member are to join. */
-    private static int votersThen(ClusterState cluster, MembersToRemove leaving) {
+    /**
+     * During planning, learners are not yet promoted and hosts without a member have yet to join;
+     * both count as voters.
+     */
+    private static int votersAfterRemoval(ClusterState cluster, MembersToRemove leaving) {
         long others = cluster.listed().stream().filter(m -> !leaving.listed().contains(m)).count();
         long joining =
                 cluster.silent().stream()
@@ -188,20 +190,20 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                 return new Change.Blocked<>(
                         state.voters == 0
                                 ? state.member.get().name() + " is the only voter of the cluster"
-                                : "without %s two voters are left, and the cluster stops when one fails"
+                                : "removing %s leaves two voters, and the cluster stops if either fails"
                                         .formatted(state.member.get().name()),
-                        "add a new host to the group etcd of the inventory: it joins first");
+                        "add a new host to the inventory group etcd: it joins first");
             }
-            // One of two cannot be removed once it is stopped, for the other one needs its vote.
+            // One of two voters cannot be removed once stopped, because the removal needs its vote.
             boolean stopped = state.voters > 1;
             acts.add(
                     new Act(
                                     Act.Kind.INTERRUPT,
                                     state.unit,
                                     stopped
-                                            ? "stopped and removed from the cluster; %d voters stay"
+                                            ? "stopped and removed from the cluster; %d voters remain"
                                                     .formatted(state.voters)
-                                            : "removed from the cluster; one voter stays",
+                                            : "removed from the cluster; one voter remains",
                                     Optional.empty(),
                                     true,
                                     stopped ? List.of(systemctl("stop", state.unit)) : List.of())
@@ -229,7 +231,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         return new Step.Run(
                 Script.of(
                         "systemctl \"$1\" -- \"$2\"",
-                        STOP,
+                        STOP_TIMEOUT,
                         new Value.Text(verb),
                         new Value.Text(unit)));
     }
@@ -246,10 +248,10 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     /**
-     * The verdict on one of two members, which is removed before it is stopped: then the other one
-     * is a quorum by itself. Pure.
+     * Returns the guard verdict for one of two voters. It is removed before it is stopped, so the
+     * other forms a quorum alone. Pure.
      *
-     * @param denied the verdict on stopping it
+     * @param denied the verdict for stopping it
      */
     static GuardVerdict ofTwo(GuardVerdict.Denied denied, ClusterState state, String host) {
         List<ListedMember> voters = state.voters();
@@ -290,7 +292,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
             for (Step step : act.steps()) {
                 ScriptResult result = StepRunner.run(host, step);
                 if (!result.ok()) {
-                    throw StepRunner.failure("the data was not put aside", result);
+                    throw StepRunner.failure("the data was not moved aside", result);
                 }
                 result.out().lines().forEach(kept -> host.reportProgress("its data is in " + kept));
             }
@@ -298,7 +300,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         return ModuleCall.nothing();
     }
 
-    /** One that cannot be removed serves on. */
+    /** Removes the stopped member, and starts it again if the removal fails. */
     private static void remove(
             HostAccess host, MemberAccessByHost connections, long member, String unit)
             throws Failure, InterruptedException {
@@ -313,7 +315,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
 
     @Override
     public Undo undo(State before, ModuleCall<RemovalArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible("a removed member comes back only as a new one");
+        return new Undo.Impossible("a removed member can only rejoin as a new member");
     }
 
     @Override

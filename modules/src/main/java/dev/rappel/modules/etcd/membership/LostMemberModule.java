@@ -25,13 +25,13 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                     "etcd.lost_member",
                     RemovalArguments.class,
                     """
-                    The member that is named is not in the cluster's list any more if it does not serve, as \
-                    when its host is gone. One that serves stays: `etcd.leave` lets it go once the cluster can \
-                    do without it. A voter that its peers still hear is not lost, even if its host is unreachable. \
-                    Where none is named, all members must serve.\
+                    Removes the named member from the member list if it is not serving, for example because its \
+                    host is gone. A serving member is kept: `etcd.leave` removes it once the cluster can spare \
+                    it. A voter that its peers still hear is not lost, even if its host is unreachable. If no \
+                    member is named, all members must be serving.\
                     """,
                     """
-                    - name: Remove the member of the host that burnt down
+                    - name: Remove the member of the lost host
                       etcd.lost_member:
                         member: etcd2
                       run_once: true
@@ -51,13 +51,13 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
 
     @Override
     public ObservationMethod<LostMemberSearch> observe(ModuleCall<RemovalArguments> call) {
-        // Another one may be lost as well, and is named in a run of its own.
+        // Don't search again: another member may be lost too, and is removed in a separate run.
         return call.done().isPresent()
                 ? new ObservationMethod.Known<>(NONE)
-                : new ObservationMethod.Direct<>(host -> look(host, call));
+                : new ObservationMethod.Direct<>(host -> search(host, call));
     }
 
-    private static LostMemberSearch look(HostAccess host, ModuleCall<RemovalArguments> call)
+    private static LostMemberSearch search(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections(call));
         LostMemberSearch search =
@@ -83,17 +83,16 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
             }
             case LostMemberSearch.Unnamed(ListedMember member) ->
                     new Change.Blocked<>(
-                            "the member %s serves on no host of this play"
+                            "member %s is not serving on any host of this play"
                                     .formatted(MembersToRemove.names(List.of(member))),
-                            "start it, or add its host; if it is lost for good: -e etcd_remove="
+                            "start it, or add its host to the play; if it is permanently lost: -e etcd_remove="
                                     + MembersToRemove.name(member));
             case LostMemberSearch.Named(var lost, int others, int well, int needed)
                     when well < needed ->
                     new Change.Blocked<>(
                             "%d of the other %d voters serve, and %d are needed to remove %s"
                                     .formatted(well, others, needed, MembersToRemove.names(lost)),
-                            "start the others first; if they are lost for good, restore the cluster"
-                                    + " from a snapshot: etcd-restore.yml");
+                            "start the others first; if they are permanently lost, restore the cluster from a snapshot: etcd-restore.yml");
             case LostMemberSearch.Named(var lost, int others, int well, int _) ->
                     new Change.Some<>(
                             lost.stream()
@@ -103,7 +102,7 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                                                             "member "
                                                                     + MembersToRemove.names(
                                                                             List.of(m)),
-                                                            "it serves on no host of this play; %d of %d other voters do"
+                                                            "not serving on any host of this play; %d of %d other voters are serving"
                                                                     .formatted(well, others))
                                                     .having(
                                                             List.of(
@@ -127,7 +126,7 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
             LostMemberSearch before,
             ModuleCall<RemovalArguments> call,
             Change.Some<LostMemberSearch> change) {
-        return new Undo.Impossible("a removed member comes back only as a new one");
+        return new Undo.Impossible("a removed member can only rejoin as a new member");
     }
 
     @Override

@@ -5,21 +5,21 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a member that an operator names is lost; worked out from the cluster alone. */
+/** Whether a member named by the operator is lost, derived from the cluster state alone. */
 public sealed interface LostMemberSearch {
     /**
-     * No member is lost, or the one that is named serves.
+     * No member is lost, or the named member is serving.
      *
-     * @param note for the operator where no member has the name that was given
+     * @param note a message for the operator if no member has the given name
      */
     record None(Optional<String> note) implements LostMemberSearch {}
 
     /**
-     * Named members do not serve.
+     * The named members are not serving.
      *
-     * @param others how many others have a vote
-     * @param well how many of these serve
-     * @param needed how many of these must serve for the cluster to agree to the removal
+     * @param others the number of other voters
+     * @param well how many of those are serving
+     * @param needed how many must serve for the removal to be committed
      */
     record Named(List<ListedMember> members, int others, int well, int needed)
             implements LostMemberSearch {
@@ -34,7 +34,7 @@ public sealed interface LostMemberSearch {
     /** A member cannot be queried, but its peers still hear it. */
     record Heard(ListedMember member) implements LostMemberSearch {}
 
-    /** The members that this result takes for lost. */
+    /** The members that this result considers lost. */
     default List<ListedMember> suspects() {
         return switch (this) {
             case Named named -> named.members();
@@ -60,7 +60,7 @@ public sealed interface LostMemberSearch {
             return new None(
                     named.listed().isEmpty()
                             ? Optional.of(
-                                    "no member is called %s; there are %s"
+                                    "no member is named %s; the members are %s"
                                             .formatted(
                                                     String.join(" or ", names),
                                                     MembersToRemove.names(cluster.listed())))

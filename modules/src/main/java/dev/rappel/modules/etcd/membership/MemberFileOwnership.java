@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The rights of a healthy member's files and folders on its host, and its user.
+ * The user of a healthy member, and the permissions of its files and directories.
  *
- * @param user the member's user with its group, home folder and shell; empty for root
- * @param rights by path
+ * @param user the member's user, group, home directory and shell; empty for root
+ * @param rights the permissions, by path
  */
 record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> rights) {
     /**
@@ -23,7 +23,7 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> righ
      * @param owner {@code user:group}
      */
     record Rights(String mode, String owner) {
-        /** As a plan shows them, such as {@code 0644, root:root}. */
+        /** Formats the permissions for a plan, such as {@code 0644, root:root}. */
         String describe() {
             return "0".repeat(Math.max(0, 4 - mode.length())) + mode + ", " + owner;
         }
@@ -32,7 +32,7 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> righ
     static MemberFileOwnership of(
             HostAccess host, DiscoveredMember member, Collection<String> paths)
             throws Failure, InterruptedException {
-        String[] words =
+        String[] arguments =
                 Stream.concat(
                                 Stream.of(member.property("User"), member.property("Group")),
                                 paths.stream())
@@ -40,7 +40,8 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> righ
         Optional<List<String>> user = Optional.empty();
         Map<String, Rights> rights = new HashMap<>();
         String script = ScriptFactory.text(MemberFileOwnership.class, "source.sh");
-        for (String line : host.run(ScriptFactory.reading(script, words)).out().lines().toList()) {
+        for (String line :
+                host.run(ScriptFactory.reading(script, arguments)).out().lines().toList()) {
             String[] part = line.split(" ", 4);
             if (part[0].equals("path")) {
                 rights.put(part[3], new Rights(part[1], part[2]));
@@ -51,12 +52,12 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> righ
         return new MemberFileOwnership(user, rights);
     }
 
-    /** The rights of a file; as usual where that host has none of this path. */
+    /** The permissions of a file, or the defaults if the source host has no such file. */
     Rights of(String path) {
         return rights.getOrDefault(path, new Rights("644", "root:root"));
     }
 
-    /** The same of a folder. */
+    /** The permissions of a directory, or the defaults if the source host has no such directory. */
     Rights ofFolder(String path) {
         return rights.getOrDefault(path, new Rights("755", "root:root"));
     }

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The members that an operator wants to remove, as the cluster has them now.
+ * The members that the operator asked to remove, resolved against the current cluster.
  *
- * @param names as they were given
- * @param listed those that are members still
+ * @param names the names as given
+ * @param listed those still in the member list
  * @param learnerHosts the hosts of learners that do not serve, by member id
  */
 record MembersToRemove(
@@ -30,10 +30,10 @@ record MembersToRemove(
     }
 
     /**
-     * Finds them; pure.
+     * Resolves names to members; pure.
      *
-     * @param names of members or of their hosts, or ids
-     * @throws Failure of kind REFUSED where it cannot be told which one is meant
+     * @param names member names, host names or member ids
+     * @throws Failure of kind REFUSED if a name is ambiguous
      */
     static MembersToRemove find(
             List<String> names, ClusterState cluster, Map<Long, String> learnerHosts)
@@ -42,7 +42,7 @@ record MembersToRemove(
         Optional<String> unknown = Optional.empty();
         for (String name : names) {
             Optional<Long> onHost = cluster.on(name).map(a -> a.status().id());
-            List<ListedMember> meant =
+            List<ListedMember> matches =
                     cluster.listed().stream()
                             .filter(m ->
                                     m.name().equals(name)
@@ -50,33 +50,33 @@ record MembersToRemove(
                                             || name.equals(learnerHosts.get(m.id()))
                                             || onHost.equals(Optional.of(m.id())))
                             .toList();
-            if (meant.size() > 1) {
-                throw Failure.of(Failure.Kind.REFUSED, "two members are called " + name)
-                        .why(names(meant))
+            if (matches.size() > 1) {
+                throw Failure.of(Failure.Kind.REFUSED, "two members are named " + name)
+                        .why(names(matches))
                         .help(
-                                "name it by its id: -e etcd_remove="
-                                        + MemberStatus.hex(meant.getFirst().id()));
+                                "specify the member id: -e etcd_remove="
+                                        + MemberStatus.hex(matches.getFirst().id()));
             }
-            found.addAll(meant);
-            unknown = meant.isEmpty() ? Optional.of(name) : unknown;
+            found.addAll(matches);
+            unknown = matches.isEmpty() ? Optional.of(name) : unknown;
         }
-        // One that is removed already is not called anything any more; nor is a slip of the pen.
+        // An unknown name is either an already removed member or a typo.
         List<ListedMember> silent =
                 cluster.listed().stream()
                         .filter(m -> isAway(m, cluster) && !found.contains(m))
                         .filter(m -> !learnerHosts.containsKey(m.id()))
                         .toList();
         if (unknown.isPresent() && !silent.isEmpty()) {
-            throw Failure.of(Failure.Kind.REFUSED, "no member is called " + unknown.get())
-                    .why("these do not serve: " + names(silent))
+            throw Failure.of(Failure.Kind.REFUSED, "no member is named " + unknown.get())
+                    .why("not serving: " + names(silent))
                     .help(
-                            "name one as the cluster does: -e etcd_remove="
+                            "use the name from the member list: -e etcd_remove="
                                     + name(silent.getFirst()));
         }
         return new MembersToRemove(names, found, cluster, learnerHosts);
     }
 
-    /** Whether a member has lost touch with the others; one that is merely slow has not. */
+    /** Whether a member is down or has lost its leader; a merely slow member does not count. */
     static boolean isAway(ListedMember member, ClusterState cluster) {
         return cluster.byId(member.id()).filter(a -> a.status().leader() != 0).isEmpty();
     }
@@ -86,27 +86,28 @@ record MembersToRemove(
         return listed.stream().filter(m -> isAway(m, cluster)).toList();
     }
 
-    /** The member on a host; empty where none of these is there. */
+    /** The member to remove on a host, if any. */
     Optional<ListedMember> on(String host) {
         return cluster.on(host)
                 .flatMap(a -> listed.stream().filter(m -> m.id() == a.status().id()).findFirst());
     }
 
-    /** Whether a host is the one of such a member, which may have left already. */
+    /** Whether a host belongs to a member to remove, which may have left already. */
     boolean concern(String host) {
         return on(host).isPresent() || (cluster.on(host).isEmpty() && names.contains(host));
     }
 
     /**
-     * The same where a host may be called otherwise than its member.
+     * Like {@link #concern(String)}, but also matches a host whose name differs from its member's.
      *
-     * @param there what is on it; one that has left is still called by its name there
+     * @param discovered the member discovered on the host, whose configuration keeps its name after
+     *     removal
      */
-    boolean concern(String host, DiscoveredMember there) {
+    boolean concern(String host, DiscoveredMember discovered) {
         return concern(host)
                 || (cluster.on(host).isEmpty()
-                        && there.isUnit()
-                        && there.option("name").filter(names::contains).isPresent());
+                        && discovered.isUnit()
+                        && discovered.option("name").filter(names::contains).isPresent());
     }
 
     /** The number of hosts in the play that keep or get a member. */
@@ -114,12 +115,12 @@ record MembersToRemove(
         return cluster.seen().stream().filter(report -> !concern(report.host())).count();
     }
 
-    /** The word by which a member can be named for certain. */
+    /** The member's name, or its id if it has no name yet. */
     static String name(ListedMember member) {
         return member.name().isEmpty() ? MemberStatus.hex(member.id()) : member.name();
     }
 
-    /** Members for people, each with its id. */
+    /** Formats members for messages, each with its id. */
     static String names(List<ListedMember> members) {
         return members.stream()
                 .map(m ->

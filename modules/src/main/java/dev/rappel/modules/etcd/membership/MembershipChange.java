@@ -20,19 +20,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Changes the list of a cluster's members, through one that serves.
+ * Changes a cluster's membership through a serving member.
  *
- * <p>etcd refuses while members have not all been in touch for 5 seconds (server.go, {@code
- * HealthInterval}), as after a restart, and a learner's vote until it has the leader's log. So each
- * change is tried again until the list is as wanted.
+ * <p>etcd rejects changes until all members have been connected for 5 seconds (server.go, {@code
+ * HealthInterval}), for example after a restart, and rejects a promotion until the learner has
+ * caught up. Each change is therefore retried until the member list reflects it.
  *
- * @param host the host that the task is for
+ * @param host the host that the task runs on
  */
 record MembershipChange(HostAccess host, MemberAccessByHost connections) {
-    private static final Duration REMOVAL = Duration.ofSeconds(30);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The errors that go away by themselves. */
+    /** Errors that are worth retrying. */
     private static final Set<Failure.Reason> TRANSIENT =
             Set.of(
                     EtcdError.UNHEALTHY_CLUSTER,
@@ -43,20 +43,20 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                     EtcdError.REQUEST_TIMED_OUT,
                     RpcReason.TIMEOUT);
 
-    /** One try. */
+    /** One attempt at the change. */
     interface Call {
         void to(EtcdClient member) throws Failure, InterruptedException;
     }
 
     /**
-     * Makes a change.
+     * Applies a change, retrying transient errors.
      *
-     * @param done whether a list is as wanted; asked before each try, for one that got no answer
-     *     may have been heard all the same
+     * @param done whether the member list reflects the change; checked before each attempt, because
+     *     an unanswered request may still have been applied
      */
-    void until(Predicate<List<ListedMember>> done, Duration patience, Call call)
+    void until(Predicate<List<ListedMember>> done, Duration timeout, Call call)
             throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(patience);
+        Countdown countdown = new Countdown(timeout);
         while (true) {
             ClusterState cluster = ClusterQuery.at(host, connections);
             if (!cluster.listed().isEmpty() && done.test(cluster.listed())) {
@@ -73,32 +73,35 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                     throw refused;
                 }
                 host.reportProgress("waiting " + countdown + ": " + refused.why());
-                host.pause(PAUSE);
+                host.pause(POLL_INTERVAL);
             }
         }
     }
 
     /**
-     * Removes a member for good, and waits until one that stays knows: before, it may still need
-     * the vote of the one that leaves.
+     * Removes a member and waits until a remaining member has applied the removal. Until then, it
+     * may still need the leaving member's vote.
      */
     void remove(long id) throws Failure, InterruptedException {
         until(
                 list -> list.stream().noneMatch(m -> m.id() == id),
-                REMOVAL,
+                REMOVAL_TIMEOUT,
                 member -> member.remove(id));
-        Countdown countdown = new Countdown(REMOVAL);
+        Countdown countdown = new Countdown(REMOVAL_TIMEOUT);
         while (!isKnown(ClusterQuery.at(host, connections), id)) {
             if (countdown.isOver()) {
-                throw Failure.of(Failure.Kind.FAILED, "the cluster's members were not changed")
-                        .why("no other member knows yet that " + MemberStatus.hex(id) + " has left")
-                        .help("look at the cluster: etcdctl member list");
+                throw Failure.of(Failure.Kind.FAILED, "the cluster membership was not changed")
+                        .why(
+                                "no other member has applied the removal of "
+                                        + MemberStatus.hex(id)
+                                        + " yet")
+                        .help("check the cluster: etcdctl member list");
             }
-            host.pause(PAUSE);
+            host.pause(POLL_INTERVAL);
         }
     }
 
-    /** Whether a member that stays does not list one any more; pure. */
+    /** Whether a remaining voter no longer lists the removed member; pure. */
     static boolean isKnown(ClusterState cluster, long removed) {
         return cluster.answered().stream()
                 .filter(a -> a.status().id() != removed && !a.status().learner())
@@ -108,8 +111,8 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
     }
 
     /**
-     * The host of the leader, or the first one whose member has a vote and serves. A member that is
-     * removed ends as soon as the leader does not know it any more, and may not have answered then.
+     * Returns the leader's host, or else that of the first serving voter. A removed member exits as
+     * soon as the leader drops it, possibly before it has answered the request.
      */
     static HostAccess speaker(ClusterState cluster, List<HostAccess> hosts) throws Failure {
         List<HostAccess> voters = cluster.voters(hosts);
@@ -119,8 +122,8 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                 .findFirst()
                 .or(() -> voters.stream().findFirst())
                 .orElseThrow(() ->
-                        Failure.of(Failure.Kind.REFUSED, "the cluster's members cannot be changed")
+                        Failure.of(Failure.Kind.REFUSED, "cannot change the cluster membership")
                                 .reason(EtcdError.NO_LEADER)
-                                .why("no member with a vote serves"));
+                                .why("no voting member is serving"));
     }
 }

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names and addresses of a member, each with that of a new member which is made like it.
+ * Maps the names and addresses of a template member to those of a new member.
  *
- * @param names names of the member and of its host; the longer ones first
- * @param addresses the hosts in the URLs that it advertises
+ * @param names member and host names, longest first
+ * @param addresses the hosts in its advertised URLs
  * @param listening the IP addresses that it listens on
  */
 record NameAndAddressMapping(
@@ -30,14 +30,15 @@ record NameAndAddressMapping(
     private static final String LISTEN = "listen-";
 
     /**
-     * The hosts in a member's advertised URLs that are its own, and not the same on every member.
+     * The hosts in a member's advertised URLs, excluding local addresses that are the same on every
+     * member.
      */
     static SequencedSet<String> advertisedHosts(MemberConfig config, List<String> peerUrls)
             throws Failure {
         return hosts(Stream.concat(peerUrls.stream(), urls(config, false)).toList());
     }
 
-    /** The same for the URLs that it listens on. */
+    /** The hosts in a member's listen URLs, excluding local addresses. */
     static SequencedSet<String> listenHosts(MemberConfig config) throws Failure {
         return hosts(urls(config, true).toList());
     }
@@ -60,12 +61,12 @@ record NameAndAddressMapping(
         return hosts;
     }
 
-    /** Whether it is an IP address and no name. */
+    /** Whether the host is an IP address rather than a DNS name. */
     static boolean isAddress(String host) {
         return host.contains(":") || host.matches("[0-9.]+");
     }
 
-    /** An option's value as the new member has it. */
+    /** Maps an option's value for the new member. */
     String of(String option, String value) {
         if (option.equals("name")) {
             return name(value);
@@ -103,13 +104,13 @@ record NameAndAddressMapping(
         return url;
     }
 
-    /** Only the last part of a path: a folder that is called like a member is a coincidence. */
+    /** Maps only the last path segment: a parent directory named like a member is a coincidence. */
     String path(String path) {
         int last = path.lastIndexOf('/') + 1;
         return path.substring(0, last) + name(path.substring(last));
     }
 
-    /** A text with the names in it replaced, where they stand as words. */
+    /** Replaces whole-word occurrences of the first name that matches. */
     String name(String text) {
         for (Map.Entry<String, String> name : names.entrySet()) {
             String now =

@@ -24,8 +24,8 @@ import java.util.Set;
 record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> given) {
     /**
      * @param names maps the source's names to those of the new member
-     * @param peerUrls those of the source's member
-     * @param learnerUrls those with which an earlier run added the new member; empty if none did
+     * @param peerUrls the source member's peer URLs
+     * @param learnerUrls the URLs with which an earlier run added the new member; empty if none did
      */
     NameAndAddressMapping map(
             SequencedMap<String, String> names,
@@ -125,7 +125,8 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
                 .findFirst()
                 .orElseThrow(() ->
                         refused(
-                                "cannot find out from which address the host reaches " + other,
+                                "cannot determine the source address from which the host reaches "
+                                        + other,
                                 "set etcd_address for it in the inventory"));
     }
 

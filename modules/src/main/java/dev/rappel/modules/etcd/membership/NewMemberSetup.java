@@ -33,17 +33,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Gives a new host all that a healthy member has on its own: user, folders, configuration,
- * certificates and programs, as far as they are not there yet.
+ * Replicates a healthy member's setup on a new host: user, directories, configuration, certificates
+ * and binaries. Skips whatever already exists.
  */
 final class NewMemberSetup {
-    private static final long LARGEST = 16 << 20;
+    private static final long MAX_FILE_SIZE = 16 << 20;
 
     private final HostAccess source;
     private final HostAccess host;
     private final DiscoveredMember member;
     private final ReferencedFiles references;
-    private final NameAndAddressMapping own;
+    private final NameAndAddressMapping mapping;
     private final LocalCertificateFolder certificates;
     private final SequencedMap<String, NewFile> files = new LinkedHashMap<>();
 
@@ -52,23 +52,21 @@ final class NewMemberSetup {
 
     private record BinaryFile(String like, String sha256) {}
 
-    /** The folders to be, each with the one of the source whose rights it gets. */
+    /** The directories to create, each mapped to the source directory whose permissions it gets. */
     private final SequencedMap<String, String> folders = new TreeMap<>();
 
-    /** The names by which the member is told files that lie elsewhere. */
+    /** The symbolic links through which the member refers to files, mapped to their targets. */
     private final SequencedMap<String, String> links = new LinkedHashMap<>();
 
-    /**
-     * Certificates and keys that were not given, each with the place where they were looked for.
-     */
+    /** Certificates and keys that were not provided, each mapped to its expected local path. */
     private final SequencedMap<String, String> notGiven = new LinkedHashMap<>();
 
     /**
-     * A file to be.
+     * A file to create on the new member.
      *
-     * @param like the source's file whose rights it gets
-     * @param text what people may want to read of it
-     * @param changed whether it says something else there
+     * @param like the source file whose permissions it gets
+     * @param text the content to show in a diff
+     * @param changed whether the content differs from the source's
      */
     private record NewFile(
             String like, FileContent content, Optional<Value> text, boolean changed) {
@@ -79,40 +77,41 @@ final class NewMemberSetup {
 
     /**
      * @param source the host of the healthy member
-     * @param host the new one
-     * @param member the healthy one, and {@code references} the files in its options
+     * @param host the new host
+     * @param member the healthy member
+     * @param references the files that its options refer to
      */
     NewMemberSetup(
             HostAccess source,
             HostAccess host,
             DiscoveredMember member,
             ReferencedFiles references,
-            NameAndAddressMapping own,
+            NameAndAddressMapping mapping,
             LocalCertificateFolder certificates) {
         this.source = source;
         this.host = host;
         this.member = member;
         this.references = references;
-        this.own = own;
+        this.mapping = mapping;
         this.certificates = certificates;
     }
 
     /**
-     * The acts that are left to do.
+     * Returns the remaining acts.
      *
      * @param written the configuration with the new member's own values
-     * @throws Failure of kind REFUSED where certificates are missing
+     * @throws Failure of kind REFUSED if certificates are missing
      */
     List<Act> acts(NewMemberConfig written) throws Failure, InterruptedException {
         addConfiguration(written);
         addReferencedFiles();
-        addFolders();
+        addDirectories();
         return differences();
     }
 
-    /** The file that the new member will have for one of the source's; empty for none. */
+    /** Reads the new member's counterpart of a PEM file on the source; empty if there is none. */
     Optional<PemReader> pem(String like) throws Failure, InterruptedException {
-        String path = files.containsKey(like) ? like : own.path(like);
+        String path = files.containsKey(like) ? like : mapping.path(like);
         NewFile file = files.get(path);
         try {
             return switch (file == null ? null : file.content()) {
@@ -121,7 +120,7 @@ final class NewMemberSetup {
                 case FileContent.Inline(Value.Text(String text), var _, var _) ->
                         Optional.of(new PemReader(path, text));
                 case null, default ->
-                        host.read(path, LARGEST).map(bytes -> new PemReader(path, bytes));
+                        host.read(path, MAX_FILE_SIZE).map(bytes -> new PemReader(path, bytes));
             };
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + path)
@@ -129,7 +128,9 @@ final class NewMemberSetup {
         }
     }
 
-    /** The files that make up configuration and certificates, once the acts are known. */
+    /**
+     * The paths of the configuration and certificate files; valid after {@link #acts} was called.
+     */
     Set<String> paths() {
         Set<String> paths = new LinkedHashSet<>(files.keySet());
         paths.addAll(binaryFiles.keySet());
@@ -146,13 +147,13 @@ final class NewMemberSetup {
                         addCopy(
                                 found.path(),
                                 found.path(),
-                                false); // their texts are not known here
+                                false); // discovery does not read their content
                 case MANIFEST ->
                         throw Failure.of(
                                         Failure.Kind.REFUSED,
-                                        "the member of "
+                                        "the member on "
                                                 + source.name()
-                                                + " is kubeadm's, which adds new ones itself")
+                                                + " is managed by kubeadm, which must add new members")
                                 .help("run kubeadm join --control-plane on " + host.name());
                 case UNIT, ENVIRONMENT, CONFIG ->
                         addText(
@@ -182,11 +183,11 @@ final class NewMemberSetup {
             return;
         }
         byte[] bytes =
-                source.read(like, LARGEST)
+                source.read(like, MAX_FILE_SIZE)
                         .orElseThrow(() ->
                                 Failure.of(
                                         Failure.Kind.FAILED,
-                                        "there is no " + like + " on " + source.name()));
+                                        "cannot find " + like + " on " + source.name()));
         String text = new String(bytes, StandardCharsets.UTF_8);
         if (text.indexOf(0) < 0 && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
             Value value = new Value.Text(text);
@@ -201,15 +202,15 @@ final class NewMemberSetup {
 
     private void addReferencedFiles() throws Failure, InterruptedException {
         for (String path : references.trust()) {
-            addCopy(path, own.path(path), false);
+            addCopy(path, mapping.path(path), false);
         }
         for (String path : references.tokenKeys()) {
-            if (!references.identity().contains(path) || !own.path(path).equals(path)) {
+            if (!references.identity().contains(path) || !mapping.path(path).equals(path)) {
                 addCopy(path, path, true);
             }
         }
         for (String path : references.identity()) {
-            String now = own.path(path);
+            String now = mapping.path(path);
             if (files.containsKey(now)) {
                 continue;
             }
@@ -226,10 +227,10 @@ final class NewMemberSetup {
         }
     }
 
-    private void addFolders() {
+    private void addDirectories() {
         Stream.of(references.dataDir(), references.path("wal-dir"))
                 .flatMap(Optional::stream)
-                .forEach(path -> folders.put(own.path(path), path));
+                .forEach(path -> folders.put(mapping.path(path), path));
         String working = member.property("WorkingDirectory").replaceFirst("^[!-]", "");
         if (working.startsWith("/") && working.length() > 1) {
             folders.put(working, working);
@@ -252,25 +253,29 @@ final class NewMemberSetup {
         files.values().forEach(f -> like.add(f.like()));
         binaryFiles.values().forEach(f -> like.add(f.like()));
         like.addAll(references.logs());
-        MemberFileOwnership there = MemberFileOwnership.of(source, member, like);
+        MemberFileOwnership sourceOwnership = MemberFileOwnership.of(source, member, like);
         List<String> paths = new ArrayList<>(folders.keySet());
         paths.addAll(paths());
         paths.addAll(references.logs());
         paths.addAll(links.keySet());
         paths.addAll(notGiven.keySet());
         member.programs().values().forEach(p -> paths.add(p.path()));
-        JoiningHostState here = JoiningHostState.of(host, member.property("User"), paths);
-        checkCertificates(here);
+        JoiningHostState hostState = JoiningHostState.of(host, member.property("User"), paths);
+        checkCertificates(hostState);
         List<Act> acts = new ArrayList<>();
-        there.user().filter(_ -> !here.user()).map(NewMemberSetup::user).ifPresent(acts::add);
-        folders(there, here).ifPresent(acts::add);
+        sourceOwnership
+                .user()
+                .filter(_ -> !hostState.user())
+                .map(NewMemberSetup::user)
+                .ifPresent(acts::add);
+        folders(sourceOwnership, hostState).ifPresent(acts::add);
         files.forEach((path, file) -> {
-            if (!here.has(path, file.content().sha256())) {
-                acts.add(file(path, file, there.of(file.like())));
+            if (!hostState.has(path, file.content().sha256())) {
+                acts.add(file(path, file, sourceOwnership.of(file.like())));
             }
         });
         binaryFiles.forEach((path, file) -> {
-            if (!here.has(path, file.sha256())) {
+            if (!hostState.has(path, file.sha256())) {
                 acts.add(
                         Act.quiet(
                                         Act.Kind.CREATE,
@@ -278,20 +283,20 @@ final class NewMemberSetup {
                                         "as on "
                                                 + source.name()
                                                 + ", "
-                                                + there.of(file.like()).describe())
+                                                + sourceOwnership.of(file.like()).describe())
                                 .having(
                                         List.of(
                                                 new JoinStep.CopyFile(
                                                         source.name(),
                                                         file.like(),
                                                         path,
-                                                        there.of(file.like())))));
+                                                        sourceOwnership.of(file.like())))));
             }
         });
         // The member's user may be allowed to write its log, but not to create it.
         for (String log : references.logs()) {
-            if (there.rights().containsKey(log) && !here.files().containsKey(log)) {
-                MemberFileOwnership.Rights rights = there.of(log);
+            if (sourceOwnership.rights().containsKey(log) && !hostState.files().containsKey(log)) {
+                MemberFileOwnership.Rights rights = sourceOwnership.of(log);
                 acts.add(
                         Act.quiet(
                                 Act.Kind.CREATE,
@@ -306,7 +311,7 @@ final class NewMemberSetup {
             }
         }
         links.forEach((name, to) -> {
-            if (!here.files().containsKey(name)) {
+            if (!hostState.files().containsKey(name)) {
                 acts.add(
                         Act.quiet(
                                 Act.Kind.CREATE,
@@ -315,30 +320,30 @@ final class NewMemberSetup {
                                 ScriptFactory.step("ln -sfn -- \"$1\" \"$2\"", to, name)));
             }
         });
-        // In an order of its own: a saved plan is compared with what a run would do.
+        // Sorted, because a saved plan is compared with the acts of the run.
         new TreeMap<>(member.programs())
                 .forEach((_, program) -> {
-                    if (!here.has(program.path(), program.sha256())) {
-                        acts.add(program(program));
+                    if (!hostState.has(program.path(), program.sha256())) {
+                        acts.add(copyBinary(program));
                     }
                 });
         return acts;
     }
 
-    private void checkCertificates(JoiningHostState here) throws Failure {
+    private void checkCertificates(JoiningHostState hostState) throws Failure {
         List<String> missing =
                 notGiven.entrySet().stream()
-                        .filter(e -> !here.files().containsKey(e.getKey()))
+                        .filter(e -> !hostState.files().containsKey(e.getKey()))
                         .map(Map.Entry::getValue)
                         .toList();
         if (!missing.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, host.name() + " has no certificates")
-                    .why("there is no " + String.join(", no ", missing))
+                    .why("missing " + String.join(", ", missing))
                     .help(
-                            "make them for "
+                            "issue them for "
                                     + String.join(
-                                            ", ", new LinkedHashSet<>(own.addresses().values()))
-                                    + ", and name the folder: -e etcd_certificates=FOLDER");
+                                            ", ", new LinkedHashSet<>(mapping.addresses().values()))
+                                    + ", and pass their directory: -e etcd_certificates=DIR");
         }
     }
 
@@ -346,34 +351,34 @@ final class NewMemberSetup {
         return Act.quiet(
                 Act.Kind.CREATE,
                 "user " + user.getFirst(),
-                "who runs etcd",
+                "runs etcd",
                 ScriptFactory.step(
                         ScriptFactory.text(NewMemberSetup.class, "user.sh"),
                         user.toArray(String[]::new)));
     }
 
-    private Optional<Act> folders(MemberFileOwnership there, JoiningHostState here) {
-        List<String> made = new ArrayList<>();
+    private Optional<Act> folders(MemberFileOwnership sourceOwnership, JoiningHostState hostState) {
+        List<String> created = new ArrayList<>();
         List<String> described = new ArrayList<>();
-        List<String> words = new ArrayList<>();
+        List<String> arguments = new ArrayList<>();
         folders.forEach((path, like) -> {
-            if (!here.folders().contains(path)) {
-                MemberFileOwnership.Rights rights = there.ofFolder(like);
-                made.add(path);
+            if (!hostState.folders().contains(path)) {
+                MemberFileOwnership.Rights rights = sourceOwnership.ofFolder(like);
+                created.add(path);
                 described.add(rights.describe());
-                words.addAll(List.of(rights.mode(), rights.owner(), path));
+                arguments.addAll(List.of(rights.mode(), rights.owner(), path));
             }
         });
-        return made.isEmpty()
+        return created.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         Act.quiet(
                                 Act.Kind.CREATE,
-                                String.join(", ", made),
+                                String.join(", ", created),
                                 "as on " + source.name() + ": " + String.join("; ", described),
                                 ScriptFactory.step(
                                         ScriptFactory.text(NewMemberSetup.class, "folders.sh"),
-                                        words.toArray(String[]::new))));
+                                        arguments.toArray(String[]::new))));
     }
 
     private Act file(String path, NewFile file, MemberFileOwnership.Rights rights) {
@@ -389,9 +394,7 @@ final class NewMemberSetup {
                         Act.Kind.CREATE,
                         path,
                         from
-                                + (file.changed()
-                                        ? ", with names and addresses of its own, "
-                                        : ", ")
+                                + (file.changed() ? ", with its own names and addresses, " : ", ")
                                 + rights.describe(),
                         file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
                         false,
@@ -400,7 +403,7 @@ final class NewMemberSetup {
                 .having(file.changed() ? List.of(Approval.CONTENT_KNOWN_LATER) : List.of());
     }
 
-    private Act program(DiscoveredMember.Program program) {
+    private Act copyBinary(DiscoveredMember.Program program) {
         MemberFileOwnership.Rights rights = new MemberFileOwnership.Rights("755", "root:root");
         return Act.quiet(
                         Act.Kind.CREATE,

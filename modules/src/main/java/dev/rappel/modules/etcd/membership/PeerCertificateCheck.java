@@ -13,23 +13,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tries the certificate with which a new member will meet the others, before anything is changed: a
- * learner that they do not let in waits for its data without end.
+ * Tests a new member's peer certificate before anything is changed: a learner that its peers reject
+ * waits for its data forever.
  *
- * @param host the new one
- * @param certificate what the member will show, with its {@code key}
- * @param authorities by which it will know the others; empty where any will do
+ * @param host the new host
+ * @param certificate the certificate that the member will present, with its {@code key}
+ * @param authorities the CAs that it verifies its peers with; empty if it does not verify them
  */
 record PeerCertificateCheck(
         HostAccess host, PemReader certificate, PemReader key, Optional<PemReader> authorities) {
     private static final String RENEW =
-            "have another one made, by the authority that the members trust, for ";
+            "have a CA that the members trust issue a new certificate for ";
 
     /**
-     * Whether the others will know the new member by it when they call.
+     * Checks that the certificate is valid for incoming peer connections.
      *
-     * @param peerUrls where they will reach it
-     * @throws Failure of kind REFUSED where they would not speak to it
+     * @param peerUrls the new member's peer URLs
+     * @throws Failure of kind REFUSED if the peers would reject it
      */
     void answers(List<String> peerUrls) throws Failure {
         List<X509Certificate> chain = chain();
@@ -38,7 +38,7 @@ record PeerCertificateCheck(
             Endpoint.Url url = Endpoint.Url.parse(written);
             if (url.tls() && !names.has(url.host())) {
                 throw refused(
-                        "it is not for %s, but for %s"
+                        "not valid for %s, only for %s"
                                 .formatted(
                                         url.host(),
                                         names.names().isEmpty()
@@ -50,31 +50,32 @@ record PeerCertificateCheck(
     }
 
     /**
-     * Whether the others let the new member in with it, and are known to it.
+     * Checks that the new member and its peers accept each other's certificates on outgoing
+     * connections.
      *
-     * @param peerUrls what a better one would be for
-     * @throws Failure of kind REFUSED where they would not speak to each other
+     * @param peerUrls the new member's peer URLs, for the help text
+     * @throws Failure of kind REFUSED if either side would reject the handshake
      */
     void calls(List<String> peerUrls, List<ListedMember> others)
             throws Failure, InterruptedException {
         List<X509Certificate> chain = chain();
         List<X509Certificate> trusted =
                 authorities.isPresent() ? authorities.get().certificates() : List.of();
-        PeerHandshake greeting = new PeerHandshake(chain, key.privateKey(), trusted);
+        PeerHandshake handshake = new PeerHandshake(chain, key.privateKey(), trusted);
         for (ListedMember other : others) {
-            Optional<PeerHandshake.Refusal> refusal = greeting.with(host, other);
+            Optional<PeerHandshake.Refusal> refusal = handshake.with(host, other);
             if (refusal.isPresent()) {
                 String why = refusal.get().why();
                 throw switch (refusal.get().who()) {
                     case THIS_ONE ->
                             refused(
-                                    "%s refuses it: %s".formatted(other.name(), why),
+                                    "rejected by %s: %s".formatted(other.name(), why),
                                     RENEW + String.join(", ", peerUrls));
                     case THE_OTHER ->
                             refused(
-                                    "the new member would not know %s by its peer-trusted-ca-file: %s"
+                                    "the new member could not verify %s with its peer-trusted-ca-file: %s"
                                             .formatted(other.name(), why),
-                                    "put the authority there that the members trust");
+                                    "add the CA that the members trust to that file");
                 };
             }
         }
@@ -84,8 +85,8 @@ record PeerCertificateCheck(
         List<X509Certificate> chain = certificate.certificates();
         if (!KeyPairCheck.of(key.privateKey(), chain.getFirst().getPublicKey())) {
             throw refused(
-                    "%s is not its key".formatted(key.name()),
-                    "put a certificate and its own key there");
+                    "does not match the key %s".formatted(key.name()),
+                    "provide a matching certificate and key");
         }
         return chain;
     }

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Map;
 
-/** A member is removed from its cluster for good. */
+/** The permanent removal of a member from its cluster. */
 record PlannedMemberRemoval(long member) implements Effect {
     static PlannedMemberRemoval of(Act act) {
         return act.effects(PlannedMemberRemoval.class).findFirst().orElseThrow();

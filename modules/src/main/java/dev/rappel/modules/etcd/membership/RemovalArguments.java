@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 /** Arguments of {@code etcd.lost_member} and {@code etcd.leave}. */
 public record RemovalArguments(
         @Doc(
-                        "The member to remove: its name or its id in `etcdctl member list`, or the name"
-                                + " of its host; several apart by commas. Without it none is removed.")
+                        "The members to remove, separated by commas: names or ids from `etcdctl member list`, or host names. If omitted, no member is removed.")
                 @DefaultFromVariable(VARIABLE)
                 @ExampleValue("etcd2")
                 Optional<String> member,
@@ -33,7 +32,7 @@ public record RemovalArguments(
         @FlattenedRecord MemberAccess access) {
     static final String VARIABLE = "etcd_remove";
 
-    /** The names in the argument. */
+    /** The member names, split at commas. */
     List<String> names() {
         return names(member);
     }

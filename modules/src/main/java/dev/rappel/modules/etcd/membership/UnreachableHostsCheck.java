@@ -8,8 +8,8 @@ import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 
 /**
- * Refuses to go on without a host that is meant to get a member. The host of a lost member is
- * expected to be unreachable; skipping any other would end with fewer voters than the inventory has
+ * Refuses to continue if a host that should join is unreachable. The host of a lost member is
+ * expected to be unreachable; skipping any other would leave fewer voters than the inventory has
  * hosts.
  */
 final class UnreachableHostsCheck {

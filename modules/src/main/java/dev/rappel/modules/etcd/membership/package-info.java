@@ -1,8 +1,7 @@
 /**
- * Members that join a cluster and members that leave it.
+ * Adds members to a cluster and removes them.
  *
- * <p>Must not know how members are reached nor how they are started: the rooms {@code cluster} and
- * {@code host} do that.
+ * <p>Reaching and starting members is left to the {@code cluster} and {@code host} packages.
  */
 @NullMarked
 package dev.rappel.modules.etcd.membership;

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 record ClusterLineage(List<MemberToRestore> members) {
     /** How a snapshot relates to the hosts. */
     enum Origin {
-        /** It is from their cluster, or from one that theirs was restored from. */
+        /** The snapshot is from the hosts' cluster, or from one that it was restored from. */
         OWN,
-        /** Its recorded cluster is another one. */
+        /** The snapshot records a different cluster. */
         FOREIGN,
-        /** It records no cluster, or the hosts have no data to compare it with. */
+        /** The snapshot records no cluster, or the hosts have no data to compare it with. */
         UNKNOWN
     }
 
@@ -53,7 +53,7 @@ record ClusterLineage(List<MemberToRestore> members) {
         return clusters;
     }
 
-    /** The ids of the hosts' clusters and of all that those descend from. */
+    /** The ids of the hosts' clusters and of their ancestors. */
     Set<String> ids() {
         return members.stream()
                 .flatMap(member -> member.data().lineage().stream())

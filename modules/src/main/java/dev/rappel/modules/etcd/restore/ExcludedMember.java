@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
  */
 record ExcludedMember(
         String name, String peerUrl, List<String> clientUrls, Source source, MemberToRestore via) {
-    /** What names it, the most reliable first. */
+    /** Where the member was found, most reliable source first. */
     enum Source {
         DATA,
         CONFIGURATION,
@@ -119,8 +119,8 @@ record ExcludedMember(
     }
 
     /**
-     * The advertised URLs that lead to it; without any, its address with the host's own scheme and
-     * port.
+     * Returns the member's usable advertised client URLs, or else its peer address with the scheme
+     * and port of {@code via}.
      */
     private static List<String> clientUrls(
             List<String> advertised, String peerUrl, MemberToRestore via) {

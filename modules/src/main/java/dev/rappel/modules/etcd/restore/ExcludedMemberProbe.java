@@ -20,12 +20,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a member that the restore leaves out answers, queried through a host of the restore. If it
- * serves, the restore would leave two clusters that take writes.
+ * The result of probing a member that the restore excludes, through a host of the restore. If the
+ * member serves, the restore would leave two clusters that accept writes.
  *
- * @param status empty if it did not report it
- * @param listed its cluster's members; empty if it did not list them
- * @param detail the error, for people
+ * @param status empty if the member did not report it
+ * @param listed its member list; empty if it did not report one
+ * @param detail the error message
  */
 record ExcludedMemberProbe(
         ExcludedMember member,
@@ -34,15 +34,15 @@ record ExcludedMemberProbe(
         List<ListedMember> listed,
         String detail) {
     enum Finding {
-        /** It has a leader. */
+        /** The member has a leader. */
         SERVES,
-        /** It runs, and reports no leader or leaves a read unanswered. */
+        /** The member runs, but reports no leader or does not answer a read. */
         NO_QUORUM,
         /** Its host refuses connections to the peer port and the client port. */
         STOPPED,
         /** Its host does not answer. */
         UNREACHABLE,
-        /** It runs, but could not be queried. */
+        /** The member runs, but could not be queried. */
         UNKNOWN
     }
 
@@ -60,8 +60,8 @@ record ExcludedMemberProbe(
     }
 
     /**
-     * @param hosts those of the restore, among them each member's {@link ExcludedMember#via}
-     * @param included whether a member that answers is part of the restore after all
+     * @param hosts the hosts of the restore, including each member's {@link ExcludedMember#via}
+     * @param included whether a responding member turns out to be part of the restore
      * @param timeout how long a read may take
      */
     static List<ExcludedMemberProbe> all(
@@ -209,7 +209,7 @@ record ExcludedMemberProbe(
                 !listed.isEmpty() && listed.stream().noneMatch(m -> m.name().equals(member.name()));
         return switch (member.source()) {
             case DATA -> !reassigned;
-            // initial-cluster is not updated when members leave; readable data knows better.
+            // initial-cluster is not updated when members leave, so readable data takes precedence.
             case CONFIGURATION ->
                     cluster.isEmpty() || (!reassigned && member.via().data().members().isEmpty());
             case INVENTORY ->
@@ -218,7 +218,10 @@ record ExcludedMemberProbe(
         };
     }
 
-    /** Why it blocks a restore on these hosts, whatever {@code etcd_restore_while_serving} says. */
+    /**
+     * Returns why this member blocks a restore on these hosts, regardless of {@code
+     * etcd_restore_while_serving}.
+     */
     Optional<ClusterProblem> problem(List<MemberToRestore> hosts) {
         if (!isRelatedTo(hosts)) {
             return Optional.empty();

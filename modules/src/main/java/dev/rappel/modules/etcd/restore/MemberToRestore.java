@@ -17,16 +17,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A host of the new cluster, as its etcd is configured there; whether that runs does not matter.
+ * A host of the new cluster and its etcd configuration, whether or not etcd is running.
  *
- * @param state how far its data is restored, as {@code look.sh} tells it
+ * @param state the progress of its restore, as reported by {@code look.sh}
  */
 record MemberToRestore(
         String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
     private static final long KIB = 1024;
-    private static final MinorVersion KNOWS_FORMATS = new MinorVersion(3, 6);
+    private static final MinorVersion FIRST_WITH_STORAGE_VERSION = new MinorVersion(3, 6);
 
-    /** The snapshot as it is sent, and what is made of it; the data of now is only renamed. */
+    /** The uploaded snapshot and the data restored from it; the current data is only renamed. */
     private static final int COPIES = 2;
 
     MemberToRestore {
@@ -36,24 +36,26 @@ record MemberToRestore(
     static MemberToRestore on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
-        Optional<String> folder = member.option("data-dir");
+        Optional<String> directory = member.option("data-dir");
         Map<String, String> state =
-                folder.isEmpty()
+                directory.isEmpty()
                         ? Map.of()
                         : ScriptFactory.answer(
                                 host.run(
                                         ScriptFactory.reading(
                                                 ScriptFactory.text(
                                                         MemberToRestore.class, "look.sh"),
-                                                folder.get(),
+                                                directory.get(),
                                                 RestoreTool.find(member).orElse(""),
                                                 walDir(member))),
-                                "the data of etcd cannot be looked at");
+                                "cannot inspect the etcd data directory");
         return new MemberToRestore(
                 host.name(),
                 member,
                 state,
-                folder.isEmpty() ? StoredData.NONE : StoredData.read(host, folder.get(), state));
+                directory.isEmpty()
+                        ? StoredData.NONE
+                        : StoredData.read(host, directory.get(), state));
     }
 
     String tool() {
@@ -64,7 +66,7 @@ record MemberToRestore(
         return member.option("data-dir").orElseThrow();
     }
 
-    /** The folder in which its new data is made; a rename brings it to its place. */
+    /** The directory in which the restored data is staged before it is renamed into place. */
     String stagingFolder() {
         return dataDir() + "/restoring";
     }
@@ -73,7 +75,7 @@ record MemberToRestore(
         return member.unit();
     }
 
-    /** The units that stop with its own, a line each. */
+    /** The units that stop together with the member's unit. */
     List<String> dependents() {
         return member.property("dependents").lines().toList();
     }
@@ -97,30 +99,32 @@ record MemberToRestore(
         return member.option("initial-advertise-peer-urls").orElse("");
     }
 
-    /** Whether the address that it gives other members leads nobody to it. */
+    /** Whether all its advertised peer URLs are local, and so unreachable from other hosts. */
     boolean isOnlyLocal() {
         return Stream.of(peerUrls().split(",", -1)).allMatch(Endpoint::isLocalUrl);
     }
 
-    /** Whether it makes a cluster of its own with each start, whatever its data says. */
+    /**
+     * Whether {@code force-new-cluster} is set, so that every start forms a single-member cluster.
+     */
     boolean leavesOthers() {
         return member.option("force-new-cluster")
                 .filter(on -> !on.matches("(?i)(0|f|false|n|no|off)?"))
                 .isPresent();
     }
 
-    /** The member as {@code --initial-cluster} has it: each of its addresses with its name. */
+    /** The member's {@code --initial-cluster} entries: one {@code name=url} per peer URL. */
     String inCluster() {
         return name() + "=" + peerUrls().replace(",", "," + name() + "=");
     }
 
-    /** The owner of a data directory that has to be made. */
+    /** The owner to use if the data directory must be created. */
     String owner() {
         String user = member.property("User");
         return user.isEmpty() ? "root" : user + ":" + member.property("Group");
     }
 
-    /** The token of the cluster whose data the member has, or will have next; empty for others. */
+    /** The restore token of the member's live or staged data; empty if it has no restored data. */
     Optional<RestoreToken> token() {
         return token("live").or(() -> token("ready"));
     }
@@ -135,18 +139,18 @@ record MemberToRestore(
         return token.equals(state.get("ready"));
     }
 
-    /** The same once its data lies ready. */
+    /** Returns this member with the restored data staged. */
     MemberToRestore prepared(String token) {
-        Map<String, String> then = new HashMap<>(state);
-        then.put("ready", token);
-        return new MemberToRestore(host, member, then, data);
+        Map<String, String> updated = new HashMap<>(state);
+        updated.put("ready", token);
+        return new MemberToRestore(host, member, updated, data);
     }
 
-    /** The same with the cluster's data in use. */
+    /** Returns this member with the restored data in use. */
     MemberToRestore restored(String token) {
-        Map<String, String> then = new HashMap<>(state);
-        then.put("live", token);
-        return new MemberToRestore(host, member, then, data);
+        Map<String, String> updated = new HashMap<>(state);
+        updated.put("live", token);
+        return new MemberToRestore(host, member, updated, data);
     }
 
     /** The revision bump with which its live or staged data of this token was created. */
@@ -155,7 +159,7 @@ record MemberToRestore(
                 .filter(kind -> token.text().equals(state.get(kind)))
                 .findFirst()
                 .map(kind -> state.getOrDefault(kind + "_bump", ""))
-                // Earlier releases recorded none, and always used the same.
+                // Earlier releases did not record the bump, and always used the same value.
                 .map(bump ->
                         !bump.isEmpty()
                                 ? Long.parseLong(bump)
@@ -193,7 +197,7 @@ record MemberToRestore(
         return state.containsKey("data");
     }
 
-    /** The folder with the data of before; empty where there was none. */
+    /** The directory that keeps the previous data; empty if there was none. */
     Optional<String> kept() {
         return Optional.ofNullable(state.get("kept"));
     }
@@ -207,7 +211,7 @@ record MemberToRestore(
         return state.containsKey("started");
     }
 
-    /** Whether revisions can go on well above those that clients have seen. */
+    /** Whether the restore tool supports {@code --bump-revision}. */
     boolean canBumpRevision() {
         return state.containsKey("bumps");
     }
@@ -216,17 +220,17 @@ record MemberToRestore(
         return member.process().isPresent() || member.property("ActiveState").equals("activating");
     }
 
-    /** The reason why no data can be made for it, whatever the snapshot. */
+    /** Returns why no snapshot can be restored on this host. */
     Optional<ClusterProblem> hindrance() {
         if (member.isPod()) {
             return problem(
-                    "a kubelet runs its etcd, and has the program that restores in an image",
-                    "restore it by hand, with the command in the text beside the snapshot");
+                    "its etcd is a static pod, and the restore tool is inside the image",
+                    "restore it manually, with the command in the text file next to the snapshot");
         }
         if (!member.isUnit() || member.installed().isEmpty()) {
             return problem(
-                    "it has no etcd",
-                    "leave such hosts out, as with -l 'etcd,!%s', and make members of them afterwards: etcd-replace-member.yml"
+                    "etcd is not installed",
+                    "exclude such hosts, for example with -l 'etcd,!%s', and add them afterwards: etcd-replace-member.yml"
                             .formatted(host));
         }
         if (RestoreTool.find(member).isEmpty()) {
@@ -237,12 +241,12 @@ record MemberToRestore(
         }
         if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {
             return problem(
-                    "its configuration does not say where the data is",
+                    "its configuration has no absolute data directory",
                     "set data-dir to an absolute path");
         }
         return peerUrls().isEmpty()
                 ? problem(
-                        "its configuration does not say where the other members reach it",
+                        "its configuration has no advertised peer URL",
                         "set initial-advertise-peer-urls")
                 : Optional.empty();
     }
@@ -251,7 +255,7 @@ record MemberToRestore(
         return member.installed().map(MinorVersion::of);
     }
 
-    /** The reason why it cannot have a snapshot's data. */
+    /** Returns why this snapshot cannot be restored on this host. */
     Optional<ClusterProblem> hindrance(SnapshotSummary snapshot) {
         long bytes = snapshot.content().size();
         Optional<ClusterProblem> found = hindrance();
@@ -268,23 +272,26 @@ record MemberToRestore(
                                         .filter(format -> isTooNew(format, here)));
         if (other.isPresent()) {
             return problem(
-                    "it has etcd %s, and the snapshot is of %s".formatted(here, other.get()),
+                    "it has etcd %s, but the snapshot is from %s".formatted(here, other.get()),
                     "install etcd %s there, and change the version once the cluster is back"
                             .formatted(other.get()));
         }
         long free = Long.parseLong(state.getOrDefault("free", "0")) * KIB;
         return token().isEmpty() && free < bytes * COPIES
                 ? problem(
-                        "%s are free for its data, and %s are needed beside the present data"
+                        "%s free for its data, but %s needed in addition to the current data"
                                 .formatted(
                                         QuantityText.size(free), QuantityText.size(bytes * COPIES)),
-                        "make room there")
+                        "free up disk space on that host")
                 : Optional.empty();
     }
 
-    /** Whether etcd ends on data of such a format; one that knows of no formats starts. */
+    /**
+     * Whether etcd exits on data of this storage version. Releases without storage versions start
+     * regardless.
+     */
     private static boolean isTooNew(MinorVersion data, MinorVersion etcd) {
-        return etcd.compareTo(KNOWS_FORMATS) >= 0 && data.compareTo(etcd) > 0;
+        return etcd.compareTo(FIRST_WITH_STORAGE_VERSION) >= 0 && data.compareTo(etcd) > 0;
     }
 
     private Optional<ClusterProblem> problem(String seen, String help) {

@@ -27,23 +27,25 @@ record QuorumProbe(String host, Finding finding, String detail) {
         SERVES,
         /** It is not running, reports that it has no quorum, or leaves the read unanswered. */
         LOST,
-        /** A learner serves no such reads even in a healthy cluster, so the voters must tell. */
+        /** A learner rejects linearizable reads even in a healthy cluster, so the voters decide. */
         LEARNER,
-        /** It could not be asked, or its error is not understood: it may be serving. */
+        /** The member could not be queried, or its error is not recognized: it may be serving. */
         UNKNOWN,
     }
 
-    /** Help for whoever wants other data all the same. */
+    /** The help text for overriding the refusal. */
     static final String ALL_THE_SAME =
-            "to replace its data all the same: -e etcd_restore_while_serving=true";
+            "to replace its data anyway: -e etcd_restore_while_serving=true";
 
     /**
-     * Enough for a slow cluster, which is none that is lost. Without a quorum etcd itself gives up
-     * after 5 s and two election timeouts (server/config/config.go, ReqTimeout).
+     * Long enough not to mistake a slow cluster for a lost one. Without a quorum, etcd itself times
+     * out after 5 s plus two election timeouts (server/config/config.go, ReqTimeout).
      */
     static final Duration CERTAIN = Duration.ofSeconds(15);
 
-    /** For the moment before a member is stopped, once all were asked with time. */
+    /**
+     * For the recheck just before a member is stopped, after all were probed with the full timeout.
+     */
     static final Duration BRIEF = Duration.ofSeconds(3);
 
     /** A member in a crash loop shows these for a moment, between two starts. */
@@ -101,8 +103,9 @@ record QuorumProbe(String host, Finding finding, String detail) {
     static Finding classify(Failure failedRead) {
         return switch (MemberReason.of(failedRead)) {
             case NOT_RUNNING, NO_LEADER, TIMEOUT -> Finding.LOST;
-            // etcd asks the quorum first, and only then whether the client may read
-            // (server/etcdserver/v3_server.go, Range and Authenticate).
+            // etcd consults the quorum before it checks the client's permissions
+            // (server/etcdserver/v3_server.go,
+            // Range and Authenticate).
             case LOGIN_NEEDED -> Finding.SERVES;
             case LEARNER -> Finding.LEARNER;
             // A process that refuses or drops our connection may be behind a firewall, or reject
@@ -131,7 +134,8 @@ record QuorumProbe(String host, Finding finding, String detail) {
     }
 
     /**
-     * The probes that leave open whether the cluster serves. Learners do unless a voter has told.
+     * Returns the probes that do not show whether the cluster serves. Learners count only if no
+     * voter was probed.
      */
     static List<QuorumProbe> inconclusive(List<QuorumProbe> probes) {
         return probes.stream().allMatch(probe -> probe.finding == Finding.LEARNER)

@@ -19,29 +19,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The acts that bring a member into the new cluster, in the order in which they are done. */
+/** The acts that move a member into the new cluster, in execution order. */
 record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummary snapshot) {
-    /** The time that systemd itself takes, besides the waiting. */
+    /** Extra time for systemd's own overhead. */
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
     Act prepare() {
-        String folder = member.stagingFolder();
-        String file = folder + "/snapshot.db";
-        List<String> words = new ArrayList<>(List.of(member.dataDir()));
-        words.addAll(List.of(member.tool(), "snapshot", "restore", file));
-        words.addAll(List.of("--name", member.name(), "--initial-cluster", args.members()));
-        words.addAll(List.of("--initial-advertise-peer-urls", member.peerUrls()));
+        String directory = member.stagingFolder();
+        String file = directory + "/snapshot.db";
+        List<String> arguments = new ArrayList<>(List.of(member.dataDir()));
+        arguments.addAll(List.of(member.tool(), "snapshot", "restore", file));
+        arguments.addAll(List.of("--name", member.name(), "--initial-cluster", args.members()));
+        arguments.addAll(List.of("--initial-advertise-peer-urls", member.peerUrls()));
         if (!snapshot.hasHash()) {
-            words.add("--skip-hash-check");
+            arguments.add("--skip-hash-check");
         }
         return Act.quiet(
                 Act.Kind.CREATE,
-                folder,
-                "the data of the snapshot, %s, beside the present data, with the owner and group of %s"
+                directory,
+                "the snapshot's data, %s, staged next to the current data, with the owner and group of %s"
                         .formatted(QuantityText.size(snapshot.content().size()), member.dataDir()),
                 step("folder.sh", MARGIN, member.dataDir(), member.owner()),
                 new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
-                step("unpack.sh", args.deadline(), words.toArray(String[]::new)));
+                step("unpack.sh", args.deadline(), arguments.toArray(String[]::new)));
     }
 
     Act stop() {
@@ -64,7 +64,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                 Act.Kind.CHANGE,
                 member.dataDir() + "/member",
                 member.hasData()
-                        ? "the restored data; what is there now is kept beside it"
+                        ? "the restored data; the current data is kept next to it"
                         : "the restored data",
                 step("replace.sh", args.deadline(), member.dataDir(), member.walDir()));
     }
@@ -82,19 +82,22 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                         ScriptFactory.values(Stream.of(parameters))));
     }
 
-    private Step service(String how) {
+    private Step service(String verb) {
         String seconds = Long.toString(Math.max(1, args.deadline().toSeconds()));
         return MemberScripts.start(
                 args.deadline().multipliedBy(2).plus(MARGIN),
                 member.unit(),
                 seconds,
-                how,
+                verb,
                 "",
                 seconds,
                 "");
     }
 
-    /** The step with variables that each run determines again, and that no plan contains. */
+    /**
+     * Adds environment variables to a step. Each run recomputes them, so they are not part of the
+     * plan.
+     */
     static Step with(Map<String, String> variables, Step step) {
         if (!(step instanceof Step.Run(Script script))) {
             return step;

@@ -17,25 +17,24 @@ public record RestoreArguments(
                 @ExampleValue("backups/etcd-prod.db")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 String snapshot,
-        @Doc("All members of the new cluster, as `etcd.restore_preflight` found them.")
+        @Doc("All members of the new cluster, as returned by `etcd.restore_preflight`.")
                 @ExampleValue("\"{{restore.members}}\"")
                 String members,
         @Doc("The new cluster's token, which must be the same on all hosts.")
                 @ExampleValue("\"{{restore.token}}\"")
                 String token,
         @Doc(
-                        "How far revisions jump ahead, so that clients notice that the data is"
-                                + " another one. All hosts need the same; 0 where a program cannot.")
+                        "How far to bump the revision, so that clients notice that the data was replaced. Must be the same on all hosts; 0 if a restore tool does not support it.")
                 @DefaultValue("0")
                 @ExampleValue("1000000000")
                 long bumpRevision,
-        @Doc("`true`: the data is only made ready, beside the present data.")
+        @Doc("Only stage the restored data, next to the current data.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean stage,
-        @Doc("`true`: also while the cluster serves.") @DefaultValue("false") @ExampleValue("true")
+        @Doc("Restore even if the cluster is serving.") @DefaultValue("false") @ExampleValue("true")
                 boolean whileServing,
-        @Doc("How long a member may take to stop, to have its data made, and to serve.")
+        @Doc("How long a member may take to stop, to restore its data, and to serve.")
                 @DefaultFromVariable("etcd_start_deadline")
                 @DefaultValue("10m")
                 @ExampleValue("30m")

@@ -34,9 +34,9 @@ import net.schmizz.sshj.common.Message;
 /** Restores a member of a new cluster from a snapshot. */
 public final class RestoreModule implements Module<RestoreArguments, RestoreModule.State> {
     /**
-     * The member as it was found.
+     * The observed state of the member.
      *
-     * @param splits the members outside the new cluster that serve
+     * @param splits the serving members outside the new cluster
      */
     record State(MemberToRestore member, SnapshotSummary snapshot, List<ClusterProblem> splits) {
         State {
@@ -53,11 +53,11 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                             "etcd.restore",
                             RestoreArguments.class,
                             """
-                            The member runs in a new cluster, with the data of a snapshot. The data is made beside \
-                            the present one, by the host's own etcdutl or etcdctl; then the member is stopped, its \
-                            old data is renamed and kept, and it is started: it serves once a majority of the new \
-                            cluster runs. All hosts do this at the same time, and \
-                            `etcd.restore_preflight` tells what they must have in common.\
+                            Restores the member from a snapshot into a new cluster. The host's own etcdutl or \
+                            etcdctl stages the data next to the current data; then the member is stopped, its \
+                            old data is renamed and kept, and it is started. It serves once a majority of the \
+                            new cluster runs. All hosts do this at the same time, with the shared values that \
+                            `etcd.restore_preflight` returns.\
                             """,
                             """
                             - name: Start the new cluster
@@ -72,8 +72,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                             new DeclaredOutput(
                                     "kept",
                                     ValueType.Simple.TEXT,
-                                    "The folder with the member's data of before; empty where it"
-                                            + " had none."));
+                                    "The directory that keeps the member's previous data; empty if it had none."));
 
     private final MemberDiscovery discovery;
     private final SnapshotReader snapshots;
@@ -147,21 +146,21 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                     ClusterProblem.seen(state.splits), ClusterProblem.help(state.splits));
         }
         String token = call.args().token();
-        RestoreActs may = new RestoreActs(member, call.args(), state.snapshot);
+        RestoreActs restoreActs = new RestoreActs(member, call.args(), state.snapshot);
         boolean restored = member.isRestored(token);
         List<Act> acts = new ArrayList<>();
         if (!restored && !member.isPrepared(token)) {
-            acts.add(may.prepare());
+            acts.add(restoreActs.prepare());
         }
         if (!call.args().stage()) {
             if (!restored && member.isRunning()) {
-                acts.add(may.stop());
+                acts.add(restoreActs.stop());
             }
             if (!restored) {
-                acts.add(may.replace());
+                acts.add(restoreActs.replace());
             }
             if (!restored || !member.isRunning()) {
-                acts.add(may.start());
+                acts.add(restoreActs.start());
             }
         }
         if (acts.isEmpty()) {
@@ -175,20 +174,20 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     @Override
     public Value.Fields act(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
             throws Failure, InterruptedException {
-        boolean ofData = act.subject().startsWith("/");
-        Map<String, String> variables = ofData ? variables(host, call) : Map.of();
+        boolean isDataAct = act.subject().startsWith("/");
+        Map<String, String> variables = isDataAct ? variables(host, call) : Map.of();
         for (Step step : act.steps()) {
             ScriptResult reply = StepRunner.run(host, RestoreActs.with(variables, step));
             if (!reply.ok()) {
-                throw ofData
-                        ? StepRunner.failure(act.subject() + " could not be made", reply)
+                throw isDataAct
+                        ? StepRunner.failure(act.subject() + " could not be created", reply)
                         : JournalExplainer.failure(host.name(), act.subject(), reply);
             }
         }
         return ModuleCall.nothing();
     }
 
-    /** What the scripts record with the restored data. */
+    /** The values that the scripts record with the restored data. */
     private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
         Set<String> ancestors =
@@ -207,8 +206,8 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     }
 
     /**
-     * Only the host's own member is asked: others may run in the new cluster already. One without a
-     * quorum serves nobody, and all of them may be stopped at once.
+     * Probes only the host's own member, because others may already run in the new cluster. Members
+     * without a quorum serve no clients, so all of them may be stopped at once.
      */
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
@@ -221,7 +220,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                 ? GuardVerdict.UNCONDITIONAL
                 : new GuardVerdict.Denied(
                         probe.serves()
-                                ? "the cluster serves by now"
+                                ? "the cluster is serving again"
                                 : QuorumProbe.explain(List.of(probe)),
                         QuorumProbe.ALL_THE_SAME,
                         ModuleCall.nothing());
@@ -234,7 +233,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                 ? new Undo.Steps(
                         List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingFolder())))
                 : new Undo.Impossible(
-                        "all members must go back to the old data together; it stays in "
+                        "all members must return to the old data together; it is kept in "
                                 + member.dataDir());
     }
 
@@ -249,6 +248,6 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                 .kept()
                 .filter(_ -> call.done().isPresent() && !call.args().stage())
                 .map(kept ->
-                        new Message(new Value.Text("the data of before is kept in " + kept), 0));
+                        new Message(new Value.Text("the previous data is kept in " + kept), 0));
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The lines in which a plan shows what a restore is about to do. */
+/** The plan lines that explain the consequences of a restore. */
 final class RestoreNotices {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
@@ -42,7 +42,7 @@ final class RestoreNotices {
     private void outage() {
         add(
                 "outage",
-                "the members on these hosts are stopped, and the cluster serves nobody until they run with the restored data");
+                "the members on these hosts are stopped, and the cluster is unavailable until they run with the restored data");
         add(
                 "data loss",
                 "every write since %s is lost: the snapshot ends there, at revision %d"

@@ -17,12 +17,11 @@ public record RestorePreflightArguments(
                 @ExampleValue("backups/etcd-prod.db")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 String snapshot,
-        @Doc("`true`: also while the cluster serves; what it holds is replaced all the same.")
+        @Doc("Restore even if the cluster is serving, replacing its data.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean whileServing,
-        @Doc(
-                        "The id of the cluster that the snapshot is from; needed where that is not the hosts' cluster.")
+        @Doc("The id of the snapshot's cluster; required if it is not the hosts' cluster.")
                 @DefaultFromVariable("etcd_restore_from_cluster")
                 @ExampleValue("cdf818194e3a8c32")
                 Optional<String> fromCluster,

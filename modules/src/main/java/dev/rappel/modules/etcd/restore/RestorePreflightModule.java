@@ -28,16 +28,16 @@ import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
 
 /**
- * Checks that a cluster can be restored from a snapshot on the hosts of a play; says which one, and
- * what is lost.
+ * Checks that a snapshot can be restored on the hosts of a play, and reports the resulting cluster
+ * and the data loss.
  */
 public final class RestorePreflightModule
         implements ReadOnlyModule<RestorePreflightArguments, RestorePreflightModule.State> {
     /**
-     * The cluster as it was found.
+     * The observed state of the cluster.
      *
      * @param quorum the probes of the hosts' members
-     * @param excluded the probes of the members that are left out
+     * @param excluded the probes of the excluded members
      */
     record State(
             RestoredCluster cluster, List<QuorumProbe> quorum, List<ExcludedMemberProbe> excluded) {
@@ -52,11 +52,12 @@ public final class RestorePreflightModule
                             "etcd.restore_preflight",
                             RestorePreflightArguments.class,
                             """
-                            A new cluster can be made of a snapshot on the hosts of the play: the snapshot is whole \
-                            and opens, each host has an etcd of its version and room for the data, and no quorum \
-                            serves any more, also among the members that the play leaves out. The hosts and the snapshot \
-                            belong to one cluster. Tells what the snapshot holds and what is lost. The task's result says \
-                            how `etcd.restore` makes the cluster; where a run was cut off, it is the same one again.\
+                            Checks that a snapshot can be restored on the hosts of the play: the snapshot is \
+                            intact and readable, each host has a matching etcd version and enough free space, \
+                            and no quorum is serving, including among members outside the play. The hosts and \
+                            the snapshot must belong to one cluster. Reports the snapshot's contents and the \
+                            data loss. The result holds the arguments for `etcd.restore`; after an interrupted \
+                            run, it describes the same cluster again.\
                             """,
                             """
                             - name: Check the snapshot and the hosts
@@ -70,15 +71,13 @@ public final class RestorePreflightModule
                             new DeclaredOutput(
                                     "members",
                                     ValueType.Simple.TEXT,
-                                    "The members with their addresses, as `--initial-cluster` has"
-                                            + " them."),
+                                    "The members and their peer URLs, in `--initial-cluster` format."),
                             new DeclaredOutput(
                                     "token", ValueType.Simple.TEXT, "The new cluster's token."),
                             new DeclaredOutput(
                                     "bump_revision",
                                     ValueType.Simple.WHOLE,
-                                    "How far revisions jump ahead; 0 where a host's program"
-                                            + " cannot do that."),
+                                    "How far the revision is bumped; 0 if a host's restore tool does not support it."),
                             new DeclaredOutput(
                                     "revision",
                                     ValueType.Simple.WHOLE,
@@ -99,7 +98,7 @@ public final class RestorePreflightModule
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<RestorePreflightArguments> call) {
-        return new ObservationMethod.Direct<>(host -> look(host, call));
+        return new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
 
     @Override
@@ -107,7 +106,7 @@ public final class RestorePreflightModule
         return true;
     }
 
-    private State look(HostAccess host, ModuleCall<RestorePreflightArguments> call)
+    private State inspect(HostAccess host, ModuleCall<RestorePreflightArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections =
                 MemberAccessByHost.of(call, RestorePreflightArguments::access);
@@ -116,7 +115,9 @@ public final class RestorePreflightModule
                 Parallel.all(
                         host.partitionHosts(),
                         h -> MemberToRestore.on(h, discovery, connections.of(h).unit()));
-        // A play may have only some of the hosts, so that one with a quorum is enough.
+        // The play may cover only some of the hosts, so one member with a quorum means that the
+        // cluster
+        // serves.
         List<QuorumProbe> quorum =
                 Parallel.all(
                         host.partitionHosts(),
@@ -196,19 +197,22 @@ public final class RestorePreflightModule
                 .fields();
     }
 
-    /** The age, which a plan must not name: it would be another one when the plan is run. */
+    /**
+     * Reports the snapshot's age. It cannot be part of the plan, because it changes before the plan
+     * is applied.
+     */
     @Override
     public Optional<Message> message(State state, ModuleCall<RestorePreflightArguments> call) {
         if (state.cluster.isDone()) {
             return Optional.empty();
         }
         Duration age = Duration.between(state.cluster.snapshot().time(), Instant.now());
-        String told =
+        String ageText =
                 age.toDays() > 1
                         ? QuantityText.count(age.toDays(), "day")
                         : age.toHours() > 1
                                 ? QuantityText.count(age.toHours(), "hour")
                                 : QuantityText.count(Math.max(0, age.toMinutes()), "minute");
-        return Optional.of(new Message(new Value.Text("the snapshot is " + told + " old"), 0));
+        return Optional.of(new Message(new Value.Text("the snapshot is " + ageText + " old"), 0));
     }
 }

@@ -7,8 +7,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /**
- * The token of a new cluster, by which its members are told from those of the cluster before. It
- * says what the cluster was made of and when, so that a run that was cut off can go on.
+ * The token of a restored cluster, which distinguishes its members from those of the old cluster.
+ * It encodes the snapshot, the members and the time, so that an interrupted run can resume.
  */
 record RestoreToken(String text) {
     private static final DateTimeFormatter STAMP =
@@ -16,14 +16,14 @@ record RestoreToken(String text) {
     private static final int DIGITS = 12;
 
     /**
-     * @param snapshot the hash of the data that the cluster begins with
-     * @param members as {@code --initial-cluster} has them
+     * @param snapshot the hash of the snapshot
+     * @param members the members in {@code --initial-cluster} format
      */
     static RestoreToken of(String snapshot, String members, Instant now) {
         return new RestoreToken(origin(snapshot, members) + STAMP.format(now));
     }
 
-    /** Whether a cluster of this token was made of the same. */
+    /** Whether this token was generated for the same snapshot and members. */
     boolean isOf(String snapshot, String members) {
         return text.startsWith(origin(snapshot, members));
     }

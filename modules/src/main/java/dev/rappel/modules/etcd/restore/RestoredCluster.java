@@ -11,11 +11,11 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * The cluster that is made of a snapshot.
+ * The cluster that is restored from a snapshot.
  *
- * @param members in the order of the inventory
- * @param serves whether any of them is in a quorum now
- * @param token that of a run that was cut off, where this one goes on with its work
+ * @param members in inventory order
+ * @param serves whether any member currently has a quorum
+ * @param token a new token, or that of the interrupted run being resumed
  */
 record RestoredCluster(
         SnapshotSummary snapshot,
@@ -28,8 +28,8 @@ record RestoredCluster(
     }
 
     /**
-     * @param replaces whether the data of a cluster that serves is to be replaced, even where that
-     *     came from the same snapshot
+     * @param replaces whether to replace the data of a serving cluster, even if it was restored
+     *     from the same snapshot
      */
     static RestoredCluster of(
             SnapshotSummary snapshot,
@@ -46,16 +46,17 @@ record RestoredCluster(
     }
 
     /**
-     * The cluster that an earlier run has begun, or finished. It must not be joined by a member
-     * that has lost its data since: what that one had agreed to would be forgotten.
+     * Returns the token of a restore that an earlier run started or finished. A member that has
+     * since lost its data must not rejoin that cluster, because it would forget the entries it
+     * acknowledged.
      */
     private static Optional<RestoreToken> unfinished(List<MemberToRestore> members, boolean done) {
         List<RestoreToken> found =
                 members.stream().flatMap(m -> m.token().stream()).distinct().toList();
         boolean all = members.stream().allMatch(m -> m.token().isPresent());
         long started = members.stream().filter(MemberToRestore::wasStarted).count();
-        boolean goesOn = started == 0 || (all && (done || started < members.size()));
-        return found.size() == 1 && goesOn ? Optional.of(found.getFirst()) : Optional.empty();
+        boolean resumable = started == 0 || (all && (done || started < members.size()));
+        return found.size() == 1 && resumable ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
     private static String initialCluster(List<MemberToRestore> members) {
@@ -116,7 +117,8 @@ record RestoredCluster(
     }
 
     /**
-     * The highest revision in the members' databases. One that was never written to tells nothing.
+     * The highest revision in the members' databases, ignoring databases that were never written
+     * to.
      */
     OptionalLong currentRevision() {
         return members.stream()
@@ -126,17 +128,19 @@ record RestoredCluster(
                 .max();
     }
 
-    /** Whether it is there already, and runs. */
+    /** Whether all members are restored and running. */
     boolean isDone() {
         return members.stream().allMatch(m -> m.isRestored(token.text()) && m.isRunning());
     }
 
-    /** Whether an earlier run has made it, and it serves with the members that it has so far. */
+    /**
+     * Whether an earlier run restored the cluster and it already serves with some of its members.
+     */
     boolean lacksMembers() {
         return serves && members.stream().anyMatch(m -> m.isRestored(token.text()));
     }
 
-    /** Whether its members find each other at local addresses, as each has ports of its own. */
+    /** Whether all members use distinct local peer URLs, as on a single machine. */
     private boolean isOnOneMachine() {
         return members.stream().allMatch(MemberToRestore::isOnlyLocal)
                 && members.stream().map(MemberToRestore::peerUrls).distinct().count()
@@ -159,8 +163,8 @@ record RestoredCluster(
                 found.add(
                         new ClusterProblem(
                                 member.host(),
-                                "the other members would look for it at " + member.peerUrls(),
-                                "set initial-advertise-peer-urls to an address that they reach"));
+                                "the other members cannot reach it at " + member.peerUrls(),
+                                "set initial-advertise-peer-urls to a reachable address"));
             }
         }
         long names = members.stream().map(MemberToRestore::name).distinct().count();

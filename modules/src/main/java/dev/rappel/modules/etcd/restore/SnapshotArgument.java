@@ -11,6 +11,6 @@ final class SnapshotArgument {
         if (call.contents().get("snapshot") instanceof FileContent.Local file) {
             return file;
         }
-        throw new IllegalArgumentException("`snapshot` is no file");
+        throw new IllegalArgumentException("`snapshot` is not a file");
     }
 }

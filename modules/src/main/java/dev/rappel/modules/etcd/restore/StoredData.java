@@ -76,7 +76,7 @@ record StoredData(
                 .toList();
     }
 
-    /** Its cluster and all that this descends from. */
+    /** The ids of the member's cluster and of its ancestors. */
     Set<String> lineage() {
         Set<String> lineage = new TreeSet<>(ancestors);
         cluster.ifPresent(lineage::add);

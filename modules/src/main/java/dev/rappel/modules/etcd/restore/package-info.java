@@ -1,8 +1,7 @@
 /**
- * A new cluster made of a snapshot, on the hosts of one that has lost its quorum.
+ * Restores a snapshot as a new cluster, on the hosts of one that has lost its quorum.
  *
- * <p>Must not know how members are found and reached: the rooms {@code host} and {@code cluster} do
- * that.
+ * <p>Discovering and reaching members is left to the {@code host} and {@code cluster} packages.
  */
 @NullMarked
 package dev.rappel.modules.etcd.restore;

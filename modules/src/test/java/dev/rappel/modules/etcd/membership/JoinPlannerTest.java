@@ -21,7 +21,7 @@ final class JoinPlannerTest {
     @Test
     void a_member_that_only_its_own_host_finds_gets_an_address_first() throws Exception {
         assertThatThrownBy(() -> JoinPlanner.checkAddresses(at("http://localhost:2380")))
-                .hasMessageContaining("would look for m1 at http://localhost:2380");
+                .hasMessageContaining("cannot reach m1 at http://localhost:2380");
         JoinPlanner.checkAddresses(at("http://10.0.0.1:2380"));
         JoinPlanner.checkAddresses(at("http://localhost:2380", "http://10.0.0.1:2380"));
     }

@@ -96,7 +96,7 @@ final class LostMemberSearchTest {
                 LostMemberSearch.in(
                         MembersToRemove.find(args.names(), cluster(3, Set.of()), Map.of()));
         assertThat(new LostMemberModule().message(none, ModuleCall.of(args)).toString())
-                .contains("no member is called m7; there are m1 (1), m2 (2), m3 (3)");
+                .contains("no member is named m7; the members are m1 (1), m2 (2), m3 (3)");
     }
 
     @Test
@@ -121,7 +121,7 @@ final class LostMemberSearchTest {
         assertThat(MembersToRemove.find(List.of("h4"), cluster, Map.of(9L, "h4")).lost())
                 .containsExactly(learner);
         assertThatThrownBy(() -> MembersToRemove.find(List.of("h4"), cluster, Map.of()))
-                .hasMessageContaining("no member is called h4");
+                .hasMessageContaining("no member is named h4");
     }
 
     @Test

@@ -103,7 +103,7 @@ final class RestoredClusterTest {
                 .singleElement()
                 .extracting(ClusterProblem::seen)
                 .asString()
-                .contains("are free for its data");
+                .contains("free for its data");
     }
 
     /** As one that a timer took before the downgrade, with nothing beside it. */
@@ -123,7 +123,7 @@ final class RestoredClusterTest {
         assertThat(cluster(false, a, local).problems())
                 .singleElement()
                 .extracting(ClusterProblem::seen)
-                .isEqualTo("the other members would look for it at http://localhost:2380");
+                .isEqualTo("the other members cannot reach it at http://localhost:2380");
     }
 
     @Test
