@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.certificates}. */
 public record CertificateExpiryArguments(
-        @Doc("How much longer a certificate must be good not to be named.")
+        @Doc("Report certificates that expire within this time.")
                 @DefaultValue("30d")
                 @ExampleValue("90d")
                 Duration within,

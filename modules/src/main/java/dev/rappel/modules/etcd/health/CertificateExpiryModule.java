@@ -13,7 +13,7 @@ import java.util.List;
 /** Finds certificates of a host's member that have expired, or soon will. */
 public final class CertificateExpiryModule
         implements ReadOnlyModule<CertificateExpiryArguments, CertificateExpiryModule.State> {
-    /** One text for each of them. */
+    /** One description per expired or expiring certificate. */
     public record State(List<String> ending) {
         public State {
             ending = List.copyOf(ending);

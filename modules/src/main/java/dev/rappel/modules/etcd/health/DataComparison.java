@@ -21,39 +21,39 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the data of all members, by the hash that each makes up to one revision. Where they do
- * not, that is a failure at once: it does not heal.
+ * Compares the data of all members by their hashes at one revision. A mismatch fails immediately,
+ * because it cannot resolve itself.
  *
- * @param findings what kept them from being compared, and passes
- * @param revision which every member has reached
- * @param keys how many keys there are
+ * @param findings transient problems that prevented the comparison
+ * @param revision a revision that every member has reached
+ * @param keys the number of keys
  */
 public record DataComparison(List<ClusterProblem> findings, long revision, long keys) {
     /**
-     * Asks for a hash of all that the member has. At a compacted revision members may answer with
-     * the hash that they kept when they finished that compaction, and those started since then
-     * cannot; this one is always made anew (server/storage/mvcc/hash.go, HashByRev, since 3.5.5).
+     * Requests a hash of all the member's data. For a compacted revision, members may return the
+     * hash cached at that compaction, which members restarted since then lack; this hash is always
+     * recomputed (server/storage/mvcc/hash.go, HashByRev, since 3.5.5).
      */
     private static final long NEWEST = 0;
 
-    /** The time for which a compaction may keep the members from being compared. */
-    private static final Duration COMPACTION = Duration.ofMinutes(1);
+    /** How long a compaction may prevent the comparison. */
+    private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(1);
 
-    /** A comparison that takes longer is one of much data. */
-    private static final Duration LONG = Duration.ofSeconds(15);
+    /** A comparison that takes longer than this indicates a large database. */
+    private static final Duration SLOW_COMPARISON = Duration.ofSeconds(15);
 
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     public DataComparison {
         findings = List.copyOf(findings);
     }
 
     /**
-     * Compares the members before anybody relies on the data of one of them.
+     * Compares the members before an operation relies on one member's data.
      *
-     * @param deadline for each member's hash
+     * @param deadline the timeout for each member's hash
      */
     public static void compare(
             HostAccess host,
@@ -64,16 +64,16 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
         host.reportProgress("comparing the data of the members");
         Poller.until(
                 host,
-                COMPACTION,
-                PAUSE,
+                COMPACTION_TIMEOUT,
+                POLL_INTERVAL,
                 "the data of the members cannot be compared",
                 () -> at(host, connections, cluster, deadline).findings());
     }
 
     /**
-     * Compares the voters: a learner tells no hash before it is promoted.
+     * Compares the voters; a learner does not serve hash requests.
      *
-     * @param deadline for each member's hash
+     * @param deadline the timeout for each member's hash
      */
     static DataComparison at(
             HostAccess host,
@@ -93,14 +93,14 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     }
 
     /**
-     * Whether members that could not be compared are compared again at once, whatever the time
-     * limit of whoever asks: Kubernetes compacts every five minutes, and hashing some gigabytes
-     * takes a good part of that; begun right after a compaction it ends before the next one. Pure.
+     * Whether to retry an inconclusive comparison immediately, regardless of the caller's timeout.
+     * Kubernetes compacts every five minutes, and hashing several gigabytes takes much of that; a
+     * retry that starts right after a compaction finishes before the next. Pure.
      *
-     * @param tries how many there were
+     * @param tries the number of attempts so far
      */
     static boolean isWorthAnother(Duration took, int tries) {
-        return tries < TRIES && took.compareTo(LONG) > 0;
+        return tries < MAX_ATTEMPTS && took.compareTo(SLOW_COMPARISON) > 0;
     }
 
     private static DataComparison once(
@@ -130,8 +130,9 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
             ClusterState cluster,
             Duration deadline)
             throws Failure, InterruptedException {
-        // A member applies no write while it hashes its data, which takes seconds for some
-        // gigabytes: so they do it one after the other, and the clients of the others go on.
+        // A member applies no writes while hashing, which takes seconds for a few gigabytes. Hash
+        // one member
+        // at a time, so that the others keep serving.
         List<DataHash> hashes = new ArrayList<>();
         for (HostAccess member : all) {
             Optional<DataHash> hash = hash(member, connections, revision, deadline);
@@ -141,21 +142,23 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                 return new DataComparison(List.of(compacted(member.name())), revision, 0);
             }
             hashes.add(hash.get());
-            Optional<ClusterProblem> passing =
+            Optional<ClusterProblem> transientProblem =
                     incomparable(member.name(), hash.get(), hashes.getFirst(), revision == NEWEST);
-            if (passing.isPresent()) {
-                return new DataComparison(List.of(passing.get()), revision, 0);
+            if (transientProblem.isPresent()) {
+                return new DataComparison(List.of(transientProblem.get()), revision, 0);
             }
         }
         long hashed = revision == NEWEST ? hashes.getFirst().revision() : revision;
         List<String> names = all.stream().map(HostAccess::name).toList();
-        none("the members do not hold the same data", differences(cluster, names, hashes, hashed));
+        failIfAny(
+                "the members do not hold the same data",
+                differences(cluster, names, hashes, hashed));
         try (EtcdClient rpc = MemberConnector.open(all.getFirst(), connections)) {
             return new DataComparison(List.of(), hashed, rpc.countKeys());
         }
     }
 
-    /** Empty where the revision has been compacted. */
+    /** Returns the member's hash; empty if the revision has been compacted. */
     private static Optional<DataHash> hash(
             HostAccess member, MemberAccessByHost connections, long revision, Duration deadline)
             throws Failure, InterruptedException {
@@ -179,12 +182,12 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                 ? Optional.of(
                         new ClusterProblem(
                                 host,
-                                "its data was written while the members were compared",
-                                "wait: they are compared again"))
+                                "it received writes during the comparison",
+                                "wait: the comparison is retried"))
                 : Optional.empty();
     }
 
-    /** The order in which members are asked for what keeps them from their clients. */
+    /** Orders the hosts leader last, because hashing stalls a member's clients. */
     private static List<HostAccess> leaderLast(ClusterState cluster, List<HostAccess> hosts) {
         Optional<String> leader = cluster.leader().map(MemberReport::host);
         return hosts.stream()
@@ -195,13 +198,13 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     private static ClusterProblem compacted(String host) {
         return new ClusterProblem(
                 host,
-                "it compacted its data while the members were compared",
-                "wait: they are compared again");
+                "it compacted its data during the comparison",
+                "wait: the comparison is retried");
     }
 
-    /** Fails where writes that there were are gone; pure. */
+    /** Fails if the revision is lower than before, which means that writes were lost; pure. */
     void holds(long before) throws Failure {
-        none(
+        failIfAny(
                 "writes are lost",
                 revision >= before
                         ? List.of()
@@ -210,35 +213,35 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                                         "the cluster",
                                         "its data is at revision "
                                                 + revision
-                                                + ", and was at "
+                                                + ", but was at "
                                                 + before,
-                                        "compare with the snapshot before going on")));
+                                        "compare with the snapshot before continuing")));
     }
 
-    private static void none(String what, List<ClusterProblem> lasting) throws Failure {
-        if (!lasting.isEmpty()) {
+    private static void failIfAny(String what, List<ClusterProblem> problems) throws Failure {
+        if (!problems.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, what)
-                    .why(ClusterProblem.seen(lasting))
-                    .help(ClusterProblem.help(lasting));
+                    .why(ClusterProblem.seen(problems))
+                    .help(ClusterProblem.help(problems));
         }
     }
 
-    /** The hosts whose members hold other data than most of them; pure. */
+    /** Returns the hosts whose hash differs from the most common one; pure. */
     static List<ClusterProblem> differences(
             ClusterState cluster, List<String> hosts, List<DataHash> hashes, long revision) {
         List<Integer> data = hashes.stream().map(DataHash::hash).toList();
-        int most =
+        int commonest =
                 Collections.max(
                         data, Comparator.comparingInt(hash -> Collections.frequency(data, hash)));
-        boolean majority = Collections.frequency(data, most) > data.size() / 2;
+        boolean majority = Collections.frequency(data, commonest) > data.size() / 2;
         List<ClusterProblem> found = new ArrayList<>();
         for (int i = 0; i < data.size(); i++) {
-            if (data.get(i) != most) {
+            if (data.get(i) != commonest) {
                 found.add(
                         new ClusterProblem(
                                 hosts.get(i),
                                 "its data differs from that of "
-                                        + hosts.get(data.indexOf(most))
+                                        + hosts.get(data.indexOf(commonest))
                                         + " at revision "
                                         + revision,
                                 majority

@@ -10,28 +10,22 @@ import java.time.Duration;
 /** Arguments of {@code etcd.health}. */
 public record HealthArguments(
         @Doc(
-                        "How long to wait until nothing is wrong any more; without a time, what is wrong"
-                                + " stops the run, and a plan is blocked by it. Only an election"
-                                + " gets 10 seconds to end. With a time, and without `quorum`, each voter must also accept and open new peer connections.")
+                        "How long to wait for the cluster to become healthy. With `0s`, any problem fails the run and blocks the plan, except that an election gets 10 seconds to finish. With a timeout, and without `quorum`, each voter must also accept and open new peer connections.")
                 @DefaultValue("0s")
                 @ExampleValue("60s")
                 Duration timeout,
         @Doc(
-                        "`true`: a quorum that is well is enough, and members that do not answer are"
-                                + " left out; to bring those back.")
+                        "Require only a healthy quorum and ignore members that do not answer; for playbooks that bring them back.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean quorum,
         @Doc(
-                        "`true`: an alarm hinders nothing; to restart members with the very change that"
-                                + " cures it, such as a larger quota. Damaged data (CORRUPT) always"
-                                + " does: no restart cures it.")
+                        "Ignore alarms, so that members can be restarted with the change that fixes them, such as a larger quota. A CORRUPT alarm always blocks, because no restart fixes it.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean allowAlarms,
         @Doc(
-                        "`true`: hosts without a member of the cluster hinder nothing; to make members of"
-                                + " them, or where one was just removed.")
+                        "Ignore hosts without a member of the cluster, such as hosts about to join or just removed.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean spareHosts,

@@ -34,26 +34,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that the cluster is healthy. Where something is, that is said at once, or given the time
- * that the task allows.
+ * Checks that the cluster is healthy. Reports problems immediately, or waits for them to clear if
+ * the task has a timeout.
  */
 public final class HealthModule implements ReadOnlyModule<HealthArguments, HealthModule.State> {
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
-     * After a cut a member notices within 5 seconds that its connections are dead, and gives a new
-     * one 2 to come about (rafthttp/peer.go, ConnReadTimeout; ServerConfig, peerDialTimeout); an
-     * election takes a second or two.
+     * After a partition, a member detects dead connections within 5 seconds and allows 2 seconds
+     * for a new one (rafthttp/peer.go, ConnReadTimeout; ServerConfig, peerDialTimeout); an election
+     * takes another second or two.
      */
-    private static final Duration ELECTION = Duration.ofSeconds(10);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration AGAIN = Duration.ofMillis(500);
+    private static final Duration ELECTION_POLL_INTERVAL = Duration.ofMillis(500);
 
     /**
-     * A cluster as it was seen.
+     * The observed state of the cluster.
      *
-     * @param keys how many it has; -1 where nobody could count them
-     * @param pending whether a downgrade is enabled that no member tells of, as with 3.5
+     * @param keys the number of keys; -1 if they could not be counted
+     * @param pending whether a downgrade is enabled that no member reports, as with 3.5
      */
     public record State(
             ClusterState cluster, List<ClusterProblem> problems, long keys, boolean pending) {
@@ -85,21 +85,21 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     }
 
     /**
-     * The cluster once its members have agreed who leads: after a restart, or once a network that
-     * was cut is whole again, they need a moment.
+     * Queries the cluster, waiting briefly for the members to agree on a leader, as needed after a
+     * restart or a network partition.
      */
     private static ClusterState settled(HostAccess host, ModuleCall<HealthArguments> call)
             throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(ELECTION);
+        Countdown countdown = new Countdown(ELECTION_TIMEOUT);
         ClusterState cluster = ClusterQuery.at(host, connections(call));
         while (call.args().timeout().isZero()
                 && ClusterHealthCheck.isElecting(cluster)
                 && !countdown.isOver()) {
             host.reportProgress(
                     "waiting up to "
-                            + ELECTION.toSeconds()
-                            + "s for the members to agree who leads");
-            host.pause(AGAIN);
+                            + ELECTION_TIMEOUT.toSeconds()
+                            + "s for the members to agree on a leader");
+            host.pause(ELECTION_POLL_INTERVAL);
             cluster = ClusterQuery.at(host, connections(call));
         }
         return cluster;
@@ -110,8 +110,8 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     }
 
     /**
-     * The problems, after a first one about whether the cluster serves all the same; of absent
-     * members only where they are too many, if so wanted.
+     * Returns the problems, preceded by a line on whether the cluster still serves. With {@code
+     * quorum}, unresponsive members count only if the quorum is lost.
      */
     static List<ClusterProblem> findings(ClusterState cluster, HealthArguments args) {
         List<ClusterProblem> findings =
@@ -124,11 +124,11 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                         : List.of();
         List<ClusterProblem> spare =
                 args.spareHosts() ? ClusterHealthCheck.strangers(cluster) : List.of();
-        List<ClusterProblem> wrong =
+        List<ClusterProblem> problems =
                 findings.stream().filter(f -> !alarms.contains(f) && !spare.contains(f)).toList();
-        return wrong.isEmpty()
-                ? wrong
-                : Stream.concat(ClusterHealthCheck.serving(cluster).stream(), wrong.stream())
+        return problems.isEmpty()
+                ? problems
+                : Stream.concat(ClusterHealthCheck.serving(cluster).stream(), problems.stream())
                         .toList();
     }
 
@@ -168,10 +168,10 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                     Change.Lifted.BY_ACTS);
         }
         return new Change.Some<>(
-                List.of(Act.quiet(Act.Kind.CHECK, "cluster", "well")), state, EVERYTHING);
+                List.of(Act.quiet(Act.Kind.CHECK, "cluster", "healthy")), state, ALL_RESULTS);
     }
 
-    private static final Set<String> EVERYTHING =
+    private static final Set<String> ALL_RESULTS =
             Set.of(
                     "members",
                     "voters",
@@ -191,7 +191,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
         Poller.until(
                 host,
                 call.args().timeout(),
-                PAUSE,
+                POLL_INTERVAL,
                 "the cluster is unhealthy",
                 () -> problems(host, call, ClusterQuery.at(host, connections(call))));
         return ModuleCall.nothing();

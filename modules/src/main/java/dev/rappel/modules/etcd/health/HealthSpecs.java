@@ -4,7 +4,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
 
-/** The declarations of the modules that only read. */
+/** The specifications of the read-only modules. */
 public final class HealthSpecs {
     private HealthSpecs() {}
 
@@ -13,11 +13,11 @@ public final class HealthSpecs {
                             "etcd.member",
                             MemberFactsArguments.class,
                             """
-                            What the etcd member of a host says of itself, as facts. It changes nothing, and is \
-                            asked anew for every batch of a roll.\
+                            Publishes the status of the host's etcd member as facts. Changes nothing, and is \
+                            queried again for every batch of a roll.\
                             """,
                             """
-                            - name: Who leads
+                            - name: Find the leader
                               etcd.member:
                               become: true
                             """)
@@ -25,12 +25,15 @@ public final class HealthSpecs {
                             new DeclaredOutput(
                                     "etcd.answers",
                                     ValueType.Simple.BOOL,
-                                    "Whether the member answers; where it does not, nothing else is"
-                                            + " known but that it does not lead."),
+                                    "Whether the member answers. If not, the only other fact is `etcd.is_leader`, which is false."),
                             new DeclaredOutput(
-                                    "etcd.member_id", ValueType.Simple.TEXT, "In hexadecimal."),
+                                    "etcd.member_id",
+                                    ValueType.Simple.TEXT,
+                                    "The member id, in hexadecimal."),
                             new DeclaredOutput(
-                                    "etcd.cluster_id", ValueType.Simple.TEXT, "In hexadecimal."),
+                                    "etcd.cluster_id",
+                                    ValueType.Simple.TEXT,
+                                    "The cluster id, in hexadecimal."),
                             new DeclaredOutput(
                                     "etcd.is_leader",
                                     ValueType.Simple.BOOL,
@@ -38,36 +41,40 @@ public final class HealthSpecs {
                             new DeclaredOutput(
                                     "etcd.is_learner",
                                     ValueType.Simple.BOOL,
-                                    "Whether it follows without a vote."),
+                                    "Whether the member is a learner."),
                             new DeclaredOutput(
-                                    "etcd.version", ValueType.Simple.VERSION, "The server's."),
+                                    "etcd.version",
+                                    ValueType.Simple.VERSION,
+                                    "The server version."),
                             new DeclaredOutput(
                                     "etcd.cluster_version",
                                     ValueType.Simple.VERSION,
-                                    "What all members have agreed on."),
+                                    "The cluster version that all members have agreed on."),
                             new DeclaredOutput(
                                     "etcd.storage_version",
                                     ValueType.Simple.VERSION,
-                                    "Of what is on disk; told by 3.6 and later."),
+                                    "The version of the on-disk format; reported by 3.6 and later."),
                             new DeclaredOutput(
-                                    "etcd.revision", ValueType.Simple.WHOLE, "Of the data."),
+                                    "etcd.revision",
+                                    ValueType.Simple.WHOLE,
+                                    "The current revision of the data."),
                             new DeclaredOutput(
                                     "etcd.db_size",
                                     ValueType.Simple.WHOLE,
-                                    "Of the database file, in bytes."));
+                                    "The size of the database file, in bytes."));
 
     public static final ModuleSpec<HealthArguments> HEALTH =
             ModuleSpec.of(
                             "etcd.health",
                             HealthArguments.class,
                             """
-                            Nothing is wrong with the cluster: every member, learners too, is on exactly one host \
-                            of the play and answers a read, a linearizable one where it has a vote; all agree who \
-                            leads and who the members are; none is far behind; there is no alarm. What is wrong is told all at once, with \
-                            the member and what to do.\
+                            Checks that the cluster is healthy: every member, including learners, is on exactly \
+                            one host of the play and answers a read (linearizable for voters); all agree on the \
+                            leader and the member list; none lags far behind; and no alarm is active. All \
+                            problems are reported at once, each with the member and a remedy.\
                             """,
                             """
-                            - name: The cluster is well
+                            - name: Wait for a healthy cluster
                               etcd.health:
                                 timeout: 60s
                               become: true
@@ -75,17 +82,15 @@ public final class HealthSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "members",
-                                    ValueType.Simple.WHOLE,
-                                    "How many members there are."),
+                                    "members", ValueType.Simple.WHOLE, "The number of members."),
                             new DeclaredOutput(
                                     "voters",
                                     ValueType.Simple.WHOLE,
-                                    "How many of them have a vote."),
+                                    "The number of voting members."),
                             new DeclaredOutput(
                                     "ids",
                                     ValueType.Simple.TEXT,
-                                    "The members' ids in hexadecimal, sorted, commas between them."),
+                                    "The member ids in hexadecimal, sorted and comma-separated."),
                             new DeclaredOutput(
                                     "leader", ValueType.Simple.TEXT, "The host of the leader."),
                             new DeclaredOutput(
@@ -103,30 +108,29 @@ public final class HealthSpecs {
                             new DeclaredOutput(
                                     "downgrade",
                                     ValueType.Simple.BOOL,
-                                    "Whether the cluster's own downgrade is under way."),
+                                    "Whether a cluster downgrade is enabled."),
                             new DeclaredOutput(
                                     "alarms",
                                     ValueType.Simple.TEXT,
-                                    "The alarms that there are, commas between them; empty without"
-                                            + " any."),
+                                    "The active alarms, comma-separated; empty if there are none."),
                             new DeclaredOutput(
                                     "revision",
                                     ValueType.Simple.WHOLE,
-                                    "Of the data: each write makes it greater."),
+                                    "The current revision, which every write increases."),
                             new DeclaredOutput(
-                                    "keys", ValueType.Simple.WHOLE, "How many keys there are."));
+                                    "keys", ValueType.Simple.WHOLE, "The number of keys."));
 
     public static final ModuleSpec<VerifyArguments> VERIFY =
             ModuleSpec.of(
                             "etcd.verify",
                             VerifyArguments.class,
                             """
-                            The cluster is well and has wholly arrived at a version: every server, the cluster \
-                            and its storage; no downgrade is under way; all members hold the same data, by \
-                            their hashes at one revision; and no write is lost, by the revision of the data.\
+                            Verifies that the cluster is healthy and fully at one version: the server, cluster \
+                            and storage versions match; no downgrade is in progress; all members have the same \
+                            data hash at one revision; and the revision shows no lost writes.\
                             """,
                             """
-                            - name: All of the cluster is at 3.6
+                            - name: Verify that the cluster is at 3.6
                               etcd.verify:
                                 version: 3.6.14
                                 timeout: 60s
@@ -135,20 +139,20 @@ public final class HealthSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "keys", ValueType.Simple.WHOLE, "How many keys there are."));
+                                    "keys", ValueType.Simple.WHOLE, "The number of keys."));
 
     public static final ModuleSpec<CertificateExpiryArguments> CERTIFICATES =
             ModuleSpec.of(
                             "etcd.certificates",
                             CertificateExpiryArguments.class,
                             """
-                            Names the certificates of the host's member that have run out or soon will: those \
-                            that it shows clients and other members, those that it has as a client, and the \
-                            authorities that it trusts. It changes nothing and stops nothing: a member whose \
-                            certificate for the others has run out goes on until it is restarted.\
+                            Lists the member's certificates that have expired or soon will: its server and peer \
+                            certificates, its client certificates, and the CAs that it trusts. Changes nothing \
+                            and blocks nothing: a member with an expired peer certificate keeps working until it \
+                            is restarted.\
                             """,
                             """
-                            - name: Certificates that end within 30 days
+                            - name: Find certificates that expire within 30 days
                               etcd.certificates:
                               become: true
                               register: certificates
@@ -157,6 +161,5 @@ public final class HealthSpecs {
                             new DeclaredOutput(
                                     "ending",
                                     ValueType.Simple.TEXT,
-                                    "File, time and subject of each, `; ` between them; empty for"
-                                            + " none."));
+                                    "The file, expiry time and subject of each certificate, separated by `; `; empty if there are none."));
 }

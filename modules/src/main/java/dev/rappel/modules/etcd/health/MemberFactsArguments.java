@@ -9,8 +9,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 /** Arguments of {@code etcd.member}. */
 public record MemberFactsArguments(
         @Doc(
-                        "`false`: a member that does not answer does not stop the run; the fact"
-                                + " `etcd.answers` tells it.")
+                        "If `false`, an unresponsive member does not fail the run; check the fact `etcd.answers`.")
                 @DefaultValue("true")
                 @ExampleValue("false")
                 boolean mustAnswer,

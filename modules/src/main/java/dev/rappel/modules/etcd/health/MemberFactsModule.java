@@ -21,8 +21,8 @@ import java.util.Optional;
 public final class MemberFactsModule
         implements Module<MemberFactsArguments, MemberFactsModule.State> {
     /**
-     * @param status empty for a member that does not answer
-     * @param clusterVersion what its cluster has agreed on
+     * @param status empty if the member does not answer
+     * @param clusterVersion the cluster version that the members have agreed on
      */
     public record State(Optional<MemberStatus> status, String clusterVersion) {}
 
@@ -36,9 +36,9 @@ public final class MemberFactsModule
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
                 return new State(Optional.of(rpc.status()), rpc.clusterVersion());
-            } catch (Failure away) {
-                if (call.args().mustAnswer() || away.kind() != Failure.Kind.FAILED) {
-                    throw away;
+            } catch (Failure unavailable) {
+                if (call.args().mustAnswer() || unavailable.kind() != Failure.Kind.FAILED) {
+                    throw unavailable;
                 }
                 return new State(Optional.empty(), "");
             }
@@ -74,11 +74,11 @@ public final class MemberFactsModule
                         .put(
                                 "etcd.is_leader",
                                 state.status.filter(MemberStatus::leads).isPresent());
-        state.status.ifPresent(status -> tell(status, state.clusterVersion, facts));
+        state.status.ifPresent(status -> addFacts(status, state.clusterVersion, facts));
         return facts.fields();
     }
 
-    private static void tell(MemberStatus status, String clusterVersion, ResultBuilder facts) {
+    private static void addFacts(MemberStatus status, String clusterVersion, ResultBuilder facts) {
         facts.put("etcd.member_id", MemberStatus.hex(status.id()))
                 .put("etcd.cluster_id", MemberStatus.hex(status.cluster()))
                 .put("etcd.is_learner", status.learner());

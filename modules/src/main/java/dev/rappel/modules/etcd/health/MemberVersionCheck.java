@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Whether all of a cluster is at one version; pure. */
+/** Checks that the whole cluster is at one version; pure. */
 final class MemberVersionCheck {
     private MemberVersionCheck() {}
 
@@ -32,14 +32,14 @@ final class MemberVersionCheck {
                         new ClusterProblem(
                                 a.host(),
                                 "it runs " + status.version() + ", not " + wanted,
-                                "bring its binary to " + wanted));
+                                "install etcd " + wanted));
             }
             if (MinorVersion.parse(a.clusterVersion()).filter(minor::equals).isEmpty()) {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
-                                "it says that the cluster is at " + a.clusterVersion(),
-                                "wait: the leader looks at all members every few seconds"));
+                                "it reports cluster version " + a.clusterVersion(),
+                                "wait: the leader checks the members' versions every few seconds"));
             }
             if (status.storage()
                     .flatMap(MinorVersion::parse)
@@ -47,7 +47,9 @@ final class MemberVersionCheck {
                     .isPresent()) {
                 found.add(
                         new ClusterProblem(
-                                a.host(), "its storage is " + status.storage().get(), "wait"));
+                                a.host(),
+                                "its storage version is " + status.storage().get(),
+                                "wait"));
             }
             if (status.downgrade().filter(MemberStatus.Downgrade::enabled).isPresent()) {
                 found.add(
@@ -60,7 +62,7 @@ final class MemberVersionCheck {
         return found;
     }
 
-    /** The differences from the members that there were. */
+    /** Reports a problem if the member ids differ from the earlier ones. */
     static List<ClusterProblem> others(ClusterState state, String before) {
         String now =
                 state.listed().stream()
@@ -72,7 +74,7 @@ final class MemberVersionCheck {
                 : List.of(
                         new ClusterProblem(
                                 "the cluster",
-                                "its members are " + now + ", and were " + before,
+                                "its members are " + now + ", but were " + before,
                                 "find out who added or removed one"));
     }
 }

@@ -7,47 +7,47 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import java.time.Duration;
 import java.util.List;
 
-/** Looks again and again until nothing is missing any more. */
+/** Polls the cluster until no problems remain or a timeout expires. */
 public final class Poller {
     private Poller() {}
 
-    /** The problems that are left now. */
+    /** Returns the current problems. */
     @FunctionalInterface
     public interface Look {
         List<ClusterProblem> findings() throws Failure, InterruptedException;
     }
 
-    /** Lets time go by between two looks. */
+    /** Waits between two polls. */
     @FunctionalInterface
     public interface Rest {
         void rest() throws InterruptedException;
     }
 
     /**
-     * @param pause between two looks
-     * @param otherwise what to say when the time is over and something is still missing
+     * @param pause the interval between polls
+     * @param timeoutMessage the failure message if problems remain at the timeout
      */
     public static void until(
-            HostAccess host, Duration timeout, Duration pause, String otherwise, Look look)
+            HostAccess host, Duration timeout, Duration pause, String timeoutMessage, Look probe)
             throws Failure, InterruptedException {
-        until(host, timeout, () -> host.pause(pause), otherwise, look);
+        until(host, timeout, () -> host.pause(pause), timeoutMessage, probe);
     }
 
     /**
-     * @param rest between two looks
-     * @param otherwise what to say when the time is over and something is still missing
+     * @param rest waits between polls
+     * @param timeoutMessage the failure message if problems remain at the timeout
      */
     public static void until(
-            HostAccess host, Duration timeout, Rest rest, String otherwise, Look look)
+            HostAccess host, Duration timeout, Rest rest, String timeoutMessage, Look probe)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(timeout);
         while (true) {
-            List<ClusterProblem> findings = look.findings();
+            List<ClusterProblem> findings = probe.findings();
             if (findings.isEmpty()) {
                 return;
             }
             if (countdown.isOver()) {
-                throw Failure.of(Failure.Kind.FAILED, otherwise)
+                throw Failure.of(Failure.Kind.FAILED, timeoutMessage)
                         .why(ClusterProblem.seen(findings))
                         .help(ClusterProblem.help(findings));
             }

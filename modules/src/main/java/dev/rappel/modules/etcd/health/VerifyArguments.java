@@ -12,34 +12,27 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.verify}. */
 public record VerifyArguments(
-        @Doc("What every member must run; the whole version or only its minor.")
+        @Doc("The version that every member must run: a full version or a minor version.")
                 @ExampleValue("3.6.14")
                 VersionNumber version,
         @Doc(
-                        "The revision that the data had before, as the result of etcd.health has it."
-                                + " Each write makes it greater, so an older one means lost writes.")
+                        "The earlier revision, as returned by etcd.health. Every write increases it, so a lower revision means lost writes.")
                 @DefaultValue("0")
                 @ExampleValue("48211")
                 long revision,
         @Doc(
-                        "How many keys there were before. Fewer are told and are no failure: in a"
-                                + " cluster that is used, keys are deleted and expire.")
+                        "The earlier number of keys. A lower count is reported but does not fail, because keys are deleted and expire in a live cluster.")
                 @DefaultValue("0")
                 @ExampleValue("10000")
                 long keys,
         @Doc(
-                        "The members that there must be and no others: their ids in hexadecimal, commas"
-                                + " between them, as the result of etcd.health has them.")
+                        "The exact set of expected members: comma-separated hexadecimal ids, as returned by etcd.health.")
                 @ExampleValue("\"{{health.ids}}\"")
                 Optional<String> members,
-        @Doc("How long to wait until nothing is wrong any more.")
-                @DefaultValue("60s")
-                @ExampleValue("2m")
+        @Doc("How long to wait for all checks to pass.") @DefaultValue("60s") @ExampleValue("2m")
                 Duration timeout,
         @Doc(
-                        "How long each member may take to hash all of its data: seconds for some"
-                                + " gigabytes in memory, minutes from a slow disk. It applies no write"
-                                + " meanwhile, so one does it after the other, the leader last.")
+                        "How long each member may take to hash its data: seconds for a few gigabytes in memory, minutes from a slow disk. A member applies no writes meanwhile, so members hash one at a time, leader last.")
                 @DefaultFromVariable("etcd_hash_timeout")
                 @DefaultValue("10m")
                 @ExampleValue("30m")

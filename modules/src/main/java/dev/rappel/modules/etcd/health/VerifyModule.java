@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Checks that the cluster is healthy, runs one version everywhere and holds the same data on all
- * members; it waits some time for that. Data that differs or is lost stays so, and ends it at once.
+ * Waits until the cluster is healthy, runs one version everywhere and holds the same data on all
+ * members. Divergent or lost data fails immediately, because waiting cannot fix it.
  */
 public final class VerifyModule implements ReadOnlyModule<VerifyArguments, VerifyModule.State> {
     private static final String KEYS = "keys";
@@ -39,7 +39,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         }
     }
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Override
     public ModuleSpec<VerifyArguments> spec() {
@@ -48,14 +48,14 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<VerifyArguments> call) {
-        // Members serve nobody while they hash their data: what the act found is not asked again.
+        // Hashing stalls a member's clients, so reuse the act's result instead of hashing again.
         Optional<Value> keys = call.done().map(d -> d.fields().get(KEYS));
         return keys.isPresent() && keys.get() instanceof Value.Whole(long number, var _)
                 ? new ObservationMethod.Known<>(new State(List.of(), number))
-                : new ObservationMethod.Direct<>(host -> look(host, call));
+                : new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
 
-    private static State look(HostAccess host, ModuleCall<VerifyArguments> call)
+    private static State inspect(HostAccess host, ModuleCall<VerifyArguments> call)
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, VerifyArguments::access);
@@ -70,7 +70,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         if (!findings.isEmpty()) {
             return new State(findings, 0);
         }
-        // Reading all data is dear: only once everything cheap is as it must be.
+        // Hashing is expensive, so it runs only after all cheap checks pass.
         DataComparison data = DataComparison.at(host, connections, cluster, args.hashTimeout());
         data.holds(args.revision());
         return new State(data.findings(), data.keys());
@@ -101,17 +101,20 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         Poller.until(
                 host,
                 args.timeout(),
-                PAUSE,
+                POLL_INTERVAL,
                 "the cluster is not at " + args.version(),
                 () -> {
-                    State now = look(host, call);
+                    State now = inspect(host, call);
                     keys.set(now.keys());
                     return now.findings();
                 });
         return new ResultBuilder().put(KEYS, keys.get()).fields();
     }
 
-    /** Fewer keys prove nothing, since leases expire and clients delete; but one wants to know. */
+    /**
+     * Reports a drop in the key count. That is not an error, since leases expire and clients delete
+     * keys.
+     */
     @Override
     public Optional<Message> message(State state, ModuleCall<VerifyArguments> call) {
         long before = call.args().keys();
@@ -120,10 +123,9 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
                         new Message(
                                 new Value.Text(
                                         state.keys
-                                                + " keys, and "
+                                                + " keys, down from "
                                                 + before
-                                                + " before: the others were deleted or have"
-                                                + " expired, for no write is lost"),
+                                                + ": the others were deleted or have expired; no write was lost"),
                                 0))
                 : Optional.empty();
     }

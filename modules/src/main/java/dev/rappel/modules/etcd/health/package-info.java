@@ -1,7 +1,7 @@
 /**
- * Modules that look at members and clusters and change nothing.
+ * Read-only modules that inspect members and clusters.
  *
- * <p>Must not know how members are reached: the room {@code cluster} does that.
+ * <p>Reaching members is left to the {@code cluster} package.
  */
 @NullMarked
 package dev.rappel.modules.etcd.health;

@@ -15,61 +15,60 @@ final class HostChecks {
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     /**
-     * The types of unit with which systemd knows the member's process; etcd's own units have
-     * notify.
+     * The unit types for which systemd tracks the member's process; etcd's own units use notify.
      */
     private static final Set<String> UNIT_TYPES =
             Set.of("notify", "notify-reload", "simple", "exec", "");
 
-    /** The machines that etcd 3.4 starts on without being told to. */
-    private static final Set<String> MACHINES_OF_OLDEST = Set.of("x86_64", "ppc64le");
+    /** The architectures on which etcd 3.4 starts without {@code ETCD_UNSUPPORTED_ARCH}. */
+    private static final Set<String> ARCHITECTURES_OF_OLDEST = Set.of("x86_64", "ppc64le");
 
-    private final PreflightContext situation;
+    private final PreflightContext context;
     private final PreflightArguments args;
-    private final VersionStep route;
+    private final VersionStep step;
     private final List<ClusterProblem> found = new ArrayList<>();
 
-    private HostChecks(PreflightContext situation, PreflightArguments args, VersionStep route) {
-        this.situation = situation;
+    private HostChecks(PreflightContext context, PreflightArguments args, VersionStep step) {
+        this.context = context;
         this.args = args;
-        this.route = route;
+        this.step = step;
     }
 
-    /** Everything, on all hosts. */
+    /** Runs all checks on all hosts. */
     static List<ClusterProblem> of(
-            PreflightContext situation, PreflightArguments args, VersionStep route) {
-        HostChecks obstacles = new HostChecks(situation, args, route);
-        for (HostReport seen : situation.hosts()) {
-            seen.member().ifPresent(member -> obstacles.host(seen, member));
+            PreflightContext context, PreflightArguments args, VersionStep step) {
+        HostChecks checks = new HostChecks(context, args, step);
+        for (HostReport seen : context.hosts()) {
+            seen.member().ifPresent(member -> checks.host(seen, member));
         }
-        return obstacles.found;
+        return checks.found;
     }
 
-    /** Only the options that a way back would lose. */
+    /** Checks only for options that a rollback would lose. */
     static List<ClusterProblem> lostOptions(
-            PreflightContext situation, PreflightArguments args, VersionStep route) {
-        HostChecks obstacles = new HostChecks(situation, args, route);
-        situation.hosts().forEach(obstacles::options);
-        return obstacles.found;
+            PreflightContext context, PreflightArguments args, VersionStep step) {
+        HostChecks checks = new HostChecks(context, args, step);
+        context.hosts().forEach(checks::options);
+        return checks.found;
     }
 
     /**
-     * Checks the options; where the configuration of before was kept it comes back itself, with all
-     * of them. Those of a member that does not run are not translated: nobody knows which version
-     * they are for.
+     * Checks that the options can be translated. Skips a member whose previous configuration was
+     * kept, since that is restored in full, and a stopped member, since the version its options
+     * target is unknown.
      */
     private void options(HostReport seen) {
-        Optional<MinorVersion> runs = situation.runs(seen).map(MinorVersion::of);
+        Optional<MinorVersion> runs = context.runs(seen).map(MinorVersion::of);
         runs.ifPresent(now -> options(seen, now));
     }
 
     private void options(HostReport seen, MinorVersion now) {
         seen.member()
-                .filter(m -> m.isUnit() && !now.equals(route.to()))
-                .filter(_ -> ConfigTranslator.knows(now, route.to()))
-                .filter(m -> !m.isKeptFor(route.to(), now))
+                .filter(m -> m.isUnit() && !now.equals(step.to()))
+                .filter(_ -> ConfigTranslator.knows(now, step.to()))
+                .filter(m -> !m.isKeptFor(step.to(), now))
                 .ifPresent(member ->
-                        ConfigTranslator.translate(member.config(now), now, route.to())
+                        ConfigTranslator.translate(member.config(now), now, step.to())
                                 .refusals()
                                 .forEach(r ->
                                         found.add(
@@ -84,10 +83,9 @@ final class HostChecks {
     }
 
     private void host(HostReport seen, DiscoveredMember member) {
-        MinorVersion now = situation.runs(seen).map(MinorVersion::of).orElse(route.from());
-        boolean translates =
-                now.equals(route.to()) || (route.walkable() && now.isNextTo(route.to()));
-        VersionChangeCheck.of(member, now, translates ? route.to() : now, args.freeSpace())
+        MinorVersion now = context.runs(seen).map(MinorVersion::of).orElse(step.from());
+        boolean translates = now.equals(step.to()) || (step.walkable() && now.isNextTo(step.to()));
+        VersionChangeCheck.of(member, now, translates ? step.to() : now, args.freeSpace())
                 .forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
         if (!member.isUnit()) {
             return;
@@ -100,31 +98,30 @@ final class HostChecks {
             found.add(
                     new ClusterProblem(
                             seen.host(),
-                            member.unit() + " has Type=" + type + ", which is not understood here",
-                            "make it Type=notify"));
+                            member.unit() + " has Type=" + type + ", which is not supported",
+                            "set Type=notify"));
         }
-        situation
-                .machine()
+        context.machine()
                 .filter(machine -> !same(machine, member.arch()))
                 .ifPresent(machine ->
                         found.add(
                                 new ClusterProblem(
                                         seen.host(),
-                                        "it is a "
+                                        "its architecture is "
                                                 + member.arch()
-                                                + ", and the release is for "
+                                                + ", but the release is for "
                                                 + machine,
-                                        "take the release for "
+                                        "use the release for "
                                                 + member.arch()
                                                         .replace("x86_64", "amd64")
                                                         .replace("aarch64", "arm64"))));
-        if (route.to().equals(OLDEST)
-                && !MACHINES_OF_OLDEST.contains(member.arch())
-                && !isToldMachine(member)) {
+        if (step.to().equals(OLDEST)
+                && !ARCHITECTURES_OF_OLDEST.contains(member.arch())
+                && !setsUnsupportedArch(member)) {
             found.add(
                     new ClusterProblem(
                             seen.host(),
-                            "etcd 3.4 does not start on a " + member.arch() + " by itself",
+                            "etcd 3.4 does not start on " + member.arch() + " by default",
                             "set ETCD_UNSUPPORTED_ARCH in the unit's environment"));
         }
     }
@@ -142,13 +139,13 @@ final class HostChecks {
                                         p.path()
                                                 + " belongs to the package "
                                                 + p.name()
-                                                + ", whose next upgrade brings its own one back",
+                                                + ", whose next upgrade would overwrite it",
                                         p.help())));
     }
 
     private void others(HostReport seen, DiscoveredMember member) {
         boolean stays =
-                member.installed().map(MinorVersion::of).filter(route.to()::equals).isPresent();
+                member.installed().map(MinorVersion::of).filter(step.to()::equals).isPresent();
         if (args.allowShared() || stays) {
             return;
         }
@@ -157,13 +154,12 @@ final class HostChecks {
                     new ClusterProblem(
                             seen.host(),
                             other
-                                    + " runs the same program, and would start with the new one next time",
-                            "give it a program of its own; or, to take it down right after this, set"
-                                    + " etcd_allow_shared: true"));
+                                    + " runs the same binary, and would use the new version at its next start",
+                            "give it a separate binary; or, if you change its version right after this, set etcd_allow_shared: true"));
         }
     }
 
-    private static boolean isToldMachine(DiscoveredMember member) {
+    private static boolean setsUnsupportedArch(DiscoveredMember member) {
         return member.texts().stream().anyMatch(t -> t.text().contains("ETCD_UNSUPPORTED_ARCH"));
     }
 

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One host and what it showed.
+ * The preflight findings for one host.
  *
- * @param member empty when it could not be looked at
- * @param trouble why it could not
- * @param packaged its programs that belong to packages
- * @param files what is wrong with the files that it opens when it starts
- * @param ahead by how many seconds its clock is ahead of ours
- * @param blur by how many seconds {@code ahead} may be wrong, for the question took time
+ * @param member empty if discovery failed
+ * @param trouble why discovery failed
+ * @param packaged its binaries that belong to packages
+ * @param files problems with the files that the member opens at startup
+ * @param ahead how many seconds its clock is ahead of the controller's
+ * @param blur the uncertainty of {@code ahead} in seconds, due to the round trip
  */
 record HostReport(
         String host,

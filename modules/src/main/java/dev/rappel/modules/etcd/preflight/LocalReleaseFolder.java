@@ -13,18 +13,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A folder of this machine with releases of etcd, by the names under which etcd publishes them. */
+/** A local directory of etcd release archives, under their upstream file names. */
 record LocalReleaseFolder(Path path, List<Archive> archives) {
     private static final Pattern NAME =
             Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-([a-z0-9]+)\\.tar\\.gz");
 
-    /** The machine of hosts is mostly the one of this machine; a wrong one is found out later. */
-    private static final String MACHINE =
+    /** Hosts usually share the controller's architecture; a mismatch is detected later. */
+    private static final String LOCAL_ARCHITECTURE =
             System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
 
     record Archive(Path file, VersionNumber version, String architecture) {
         boolean isForThisMachine() {
-            return architecture.equals(MACHINE);
+            return architecture.equals(LOCAL_ARCHITECTURE);
         }
     }
 
@@ -33,8 +33,8 @@ record LocalReleaseFolder(Path path, List<Archive> archives) {
             return new LocalReleaseFolder(
                     path, files.flatMap(file -> archive(file).stream()).toList());
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read the folder " + path)
-                    .help("name the folder with the releases: -e etcd_archives=FOLDER")
+            throw Failure.of(Failure.Kind.INVALID, "cannot read directory " + path)
+                    .help("pass the directory with the release archives: -e etcd_archives=DIR")
                     .cause(e);
         }
     }
@@ -48,9 +48,9 @@ record LocalReleaseFolder(Path path, List<Archive> archives) {
     }
 
     /**
-     * The newest release of a minor.
+     * Returns the newest release of a minor version.
      *
-     * @param target where it is of this minor and whole, it is the only one that will do
+     * @param target if it is a full version of this minor, only that release matches
      */
     Optional<Archive> of(MinorVersion minor, VersionNumber target) {
         boolean exact = target.parts().size() > 2 && MinorVersion.of(target).equals(minor);

@@ -11,12 +11,11 @@ import java.nio.file.Path;
 
 /** Arguments of {@code etcd.next_version}. */
 public record NextVersionArguments(
-        @Doc("The version at the end of the way: a whole one, or a minor for its newest release.")
+        @Doc("The final version: a full version, or a minor version to use its newest release.")
                 @ExampleValue("3.7.4")
                 VersionNumber target,
         @Doc(
-                        "The folder on this machine with a release for each minor on the way, as etcd"
-                                + " publishes them: `etcd-v….tar.gz`.")
+                        "The local directory with an upstream release archive (`etcd-v….tar.gz`) for each minor version along the path.")
                 @ExampleValue("releases")
                 Path archives,
         @Doc("Whether patch releases with known faults are accepted; for experiments.")
@@ -27,7 +26,7 @@ public record NextVersionArguments(
         @FlattenedRecord MemberAccess access) {
     public NextVersionArguments {
         if (target.parts().size() < 2) {
-            throw new IllegalArgumentException("`target` is a version such as 3.7.4 or 3.7");
+            throw new IllegalArgumentException("`target` must be a version such as 3.7.4 or 3.7");
         }
     }
 }

@@ -28,16 +28,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The version to which a cluster goes next on its way to another one, a minor at a time. */
+/** Determines the next step of a version change, which proceeds one minor version at a time. */
 public final class NextVersionModule
         implements ReadOnlyModule<NextVersionArguments, NextVersionModule.State> {
     /**
-     * The place of the cluster on its way.
+     * The cluster's progress towards the target version.
      *
-     * @param from the minor that it leaves; the last one that members still run
-     * @param planned whether it gets there only with what is planned before
-     * @param laterProblems what a step after this one would refuse in the cluster or on its hosts
-     * @param rollback whether the step gives up an unfinished downgrade
+     * @param from the minor version that this step leaves: the farthest from the target that
+     *     members still run
+     * @param planned whether the cluster only reaches that version through earlier planned acts
+     * @param laterProblems the problems that would block a later step
+     * @param rollback whether the step abandons an unfinished downgrade
      * @param running the versions that the members run; empty after a planned rollback
      */
     public record State(
@@ -76,9 +77,9 @@ public final class NextVersionModule
                             "etcd.next_version",
                             NextVersionArguments.class,
                             """
-                            The next step of a cluster on its way to a version that is several minors away: etcd \
-                            goes one minor at a time. A folder has a release for each of them; a release that is missing \
-                            or that a later step would refuse blocks the first step.\
+                            Determines the next step towards a version that may be several minors away, since \
+                            etcd changes one minor version at a time. A directory holds a release for each step; \
+                            a release that is missing, or that a later step would refuse, blocks the first step.\
                             """,
                             """
                             - name: The first step
@@ -92,13 +93,13 @@ public final class NextVersionModule
                             text("from", "The minor that the cluster runs."),
                             text(
                                     "to",
-                                    "The minor that comes next; the same at the end of the way."),
-                            text("version", "The version to install for that."),
-                            text("archive", "Its release on this machine."),
+                                    "The next minor version; equal to `from` once the target is reached."),
+                            text("version", "The version to install in this step."),
+                            text("archive", "The local path of its release archive."),
                             new DeclaredOutput(
                                     "rollback",
                                     ValueType.Simple.BOOL,
-                                    "Whether the step gives up an unfinished downgrade: members return to the binaries that they ran before."),
+                                    "Whether the step abandons an unfinished downgrade: members return to their previous binaries."),
                             new DeclaredOutput(
                                     "needed",
                                     ValueType.Simple.BOOL,
@@ -226,11 +227,11 @@ public final class NextVersionModule
                         .toList();
         if (!missing.isEmpty()) {
             return new Change.Blocked<>(
-                    "there is no release of etcd "
+                    "no release archive of etcd "
                             + String.join(" and ", missing)
                             + " in "
                             + state.releases().path(),
-                    "put the etcd-v….tar.gz there, as etcd publishes it");
+                    "download the upstream etcd-v….tar.gz into that directory");
         }
         List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
         problems.addAll(
@@ -250,7 +251,7 @@ public final class NextVersionModule
         LocalReleaseFolder.Archive archive = state.releases().of(to, target).orElseThrow();
         String description =
                 state.rollback()
-                        ? "give up the downgrade and restore the previous binaries"
+                        ? "abandon the downgrade and restore the previous binaries"
                         : "with "
                                 + archive.file().getFileName()
                                 + (state.from().equals(to)

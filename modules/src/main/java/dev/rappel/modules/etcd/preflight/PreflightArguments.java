@@ -14,66 +14,56 @@ import java.util.Optional;
 /** Arguments of {@code etcd.preflight}. */
 public record PreflightArguments(
         @Doc(
-                        "The version to go to: a whole one, or only a minor, and then the archive's"
-                                + " patch is the one that is looked at.")
+                        "The target version. If only a minor version is given, the archive's patch release is checked.")
                 @ExampleValue("3.6.14")
                 VersionNumber to,
-        @Doc("The minor that the members run today; where it is not given, whatever they" + " run.")
+        @Doc("The minor version that the members are expected to run; any if omitted.")
                 @ExampleValue("\"3.7\"")
                 Optional<VersionNumber> from,
         @Doc(
-                        "The release to be installed, a `.tar.gz` on this machine: its programs"
-                                + " must be for the machines of the hosts.")
+                        "The local `.tar.gz` release archive to install; its binaries must match the hosts' architecture.")
                 @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 Optional<String> archive,
-        @Doc("The image to be installed where a kubelet runs the members.")
+        @Doc("The image to install if the members run as static pods.")
                 @DefaultFromVariable("etcd_image")
                 @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
                 Optional<String> image,
-        @Doc("Whether members without a vote may take part.")
-                @DefaultValue("false")
-                @ExampleValue("true")
+        @Doc("Whether the cluster may have learners.") @DefaultValue("false") @ExampleValue("true")
                 boolean allowLearners,
         @Doc(
-                        "Whether programs may be replaced that belong to a package which is not held:"
-                                + " its next upgrade brings its own ones back.")
+                        "Whether to replace binaries that belong to a package that is not held. The package's next upgrade overwrites them.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean allowPackaged,
         @Doc(
-                        "Whether a program may be replaced that something else runs too, such as the"
-                                + " member of another cluster: its next start is with the new one.")
+                        "Whether to replace a binary that another service also runs, such as a member of another cluster. That service uses the new version at its next start.")
                 @DefaultFromVariable("etcd_allow_shared")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean allowShared,
         @Doc(
-                        "How many times the size of the database must be free where it lies: a"
-                                + " member may get a copy of it from its leader, and keeps the old"
-                                + " one meanwhile.")
+                        "The free space required on the database's file system, as a multiple of the database size: a member may receive a snapshot from the leader while it still holds the old database.")
                 @DefaultFromVariable("etcd_free_space")
                 @DefaultValue("2.5")
                 @ExampleValue("1.2")
                 double freeSpace,
-        @Doc("Whether patch releases with known faults may take part; to try things out.")
+        @Doc("Whether patch releases with known faults are accepted; for experiments.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean anyPatch,
         @Doc(
-                        "`true`: the members go back to the version that they ran before. Then only that"
-                                + " stands in the way which would cost data or accounts; neither a"
-                                + " member that is down does, nor an alarm.")
+                        "Check for a rollback to the members' previous version. Only problems that would lose data or users block it; alarms and members that are down do not.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean back,
         @FlattenedRecord MemberAccess access) {
     public PreflightArguments {
         if (to.parts().size() < 2) {
-            throw new IllegalArgumentException("`to` is a version such as 3.6.14 or 3.6");
+            throw new IllegalArgumentException("`to` must be a version such as 3.6.14 or 3.6");
         }
         if (from.isPresent() && from.get().parts().size() < 2) {
-            throw new IllegalArgumentException("`from` is a minor version such as 3.7");
+            throw new IllegalArgumentException("`from` must be a minor version such as 3.7");
         }
     }
 }

@@ -29,40 +29,39 @@ import java.util.Set;
 
 /** Finds everything that blocks a change of version, at once; pure. */
 final class PreflightChecks {
-    private static final double CLOCK_SECONDS = 5;
+    private static final double MAX_CLOCK_SKEW_SECONDS = 5;
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     static final ClusterProblem AUTHENTICATION_ACROSS_34 =
             new ClusterProblem(
                     "the cluster",
                     "authentication is on, and etcd 3.4 and 3.5 store passwords differently: users would lose theirs",
-                    "first etcdctl auth disable and delete the users; make them anew afterwards");
+                    "run etcdctl auth disable and delete the users first; recreate them afterwards");
 
-    private final PreflightContext situation;
+    private final PreflightContext context;
     private final PreflightArguments args;
-    private final VersionStep route;
+    private final VersionStep step;
     private final List<ClusterProblem> found = new ArrayList<>();
 
-    private PreflightChecks(PreflightContext situation, PreflightArguments args) {
-        this.situation = situation;
+    private PreflightChecks(PreflightContext context, PreflightArguments args) {
+        this.context = context;
         this.args = args;
-        route = VersionStep.of(situation, args);
+        step = VersionStep.of(context, args);
     }
 
-    /** Empty where all may begin, or go on, or has been done before. */
-    static List<ClusterProblem> of(PreflightContext situation, PreflightArguments args) {
-        PreflightChecks obstacles = new PreflightChecks(situation, args);
-        obstacles.find();
-        return List.copyOf(new LinkedHashSet<>(obstacles.found));
+    /** Returns the blockers; empty if the change can start or resume, or is already complete. */
+    static List<ClusterProblem> of(PreflightContext context, PreflightArguments args) {
+        PreflightChecks checks = new PreflightChecks(context, args);
+        checks.find();
+        return List.copyOf(new LinkedHashSet<>(checks.found));
     }
 
-    /** The hosts whose old program can never run again after this step; empty for most steps. */
-    static List<String> oneWay(PreflightContext situation, PreflightArguments args) {
+    /** The hosts whose old binary can never run again after this step; empty for most steps. */
+    static List<String> oneWay(PreflightContext context, PreflightArguments args) {
         MinorVersion to = MinorVersion.of(args.to());
-        return situation.hosts().stream()
+        return context.hosts().stream()
                 .filter(h ->
-                        situation
-                                .runs(h)
+                        context.runs(h)
                                 .filter(RollbackCompatibilityCheck::isOneWay)
                                 .filter(now -> !MinorVersion.of(now).equals(to))
                                 .isPresent())
@@ -71,16 +70,16 @@ final class PreflightChecks {
     }
 
     /**
-     * The service that clients will miss although nothing is blocked; empty where other members
-     * serve them.
+     * Describes the outage that clients will see although nothing is blocked; empty if other
+     * members keep serving.
      */
-    static Optional<String> outage(PreflightContext situation, PreflightArguments args) {
-        List<ListedMember> voters = situation.cluster().voters();
-        return voters.size() == 1 && !new PreflightChecks(situation, args).hasArrived()
+    static Optional<String> outage(PreflightContext context, PreflightArguments args) {
+        List<ListedMember> voters = context.cluster().voters();
+        return voters.size() == 1 && !new PreflightChecks(context, args).hasArrived()
                 ? Optional.of(
                         "wait while "
-                                + situation.cluster().name(voters.getFirst().id())
-                                + " restarts: no other member has a vote")
+                                + context.cluster().name(voters.getFirst().id())
+                                + " restarts: it is the only voter")
                 : Optional.empty();
     }
 
@@ -91,29 +90,29 @@ final class PreflightChecks {
         if (hasArrived()) {
             return;
         }
-        found.addAll(route.findings());
+        found.addAll(step.findings());
         authentication();
         if (args.back()) {
-            found.addAll(HostChecks.lostOptions(situation, args, route));
+            found.addAll(HostChecks.lostOptions(context, args, step));
             twoVotersOnRollback();
             return;
         }
         pending();
         members();
-        situation.release().ifPresent(found::add);
-        found.addAll(HostChecks.of(situation, args, route));
+        context.release().ifPresent(found::add);
+        found.addAll(HostChecks.of(context, args, step));
         apiServers();
         clocks();
     }
 
-    /** Nothing is left to do: what would hinder a change hinders nobody any more. */
+    /** Whether the change is already complete, in which case its blockers no longer matter. */
     private boolean hasArrived() {
-        return left(situation, args) == 0
-                && situation.cluster().silent().isEmpty()
-                && situation.cluster().answered().stream()
+        return left(context, args) == 0
+                && context.cluster().silent().isEmpty()
+                && context.cluster().answered().stream()
                         .allMatch(a ->
                                 MinorVersion.parse(a.clusterVersion())
-                                                .filter(route.to()::equals)
+                                                .filter(step.to()::equals)
                                                 .isPresent()
                                         && a.status()
                                                 .downgrade()
@@ -122,12 +121,11 @@ final class PreflightChecks {
     }
 
     /** The number of hosts whose member does not run the target yet. */
-    static long left(PreflightContext situation, PreflightArguments args) {
-        VersionNumber target = situation.target(args.to());
-        return situation.hosts().stream()
+    static long left(PreflightContext context, PreflightArguments args) {
+        VersionNumber target = context.target(args.to());
+        return context.hosts().stream()
                 .filter(h ->
-                        situation
-                                .runs(h)
+                        context.runs(h)
                                 .filter(v ->
                                         ArchiveVersionReader.isMinor(target)
                                                 ? MinorVersion.of(v).equals(MinorVersion.of(target))
@@ -136,24 +134,27 @@ final class PreflightChecks {
                 .count();
     }
 
-    /** A host that cannot be looked at, or has no such unit, tells it better than its silence. */
+    /**
+     * Checks health. For a host whose discovery failed or that lacks the unit, reports that cause
+     * instead of the unresponsive member.
+     */
     private void health() {
-        Set<String> told = new LinkedHashSet<>();
-        for (HostReport seen : situation.hosts()) {
+        Set<String> reported = new LinkedHashSet<>();
+        for (HostReport seen : context.hosts()) {
             seen.trouble()
                     .ifPresent(trouble -> {
-                        told.add(seen.host());
+                        reported.add(seen.host());
                         found.add(trouble);
                     });
             if (seen.member().filter(m -> !m.isUnit()).isPresent()) {
-                told.add(seen.host());
+                reported.add(seen.host());
             }
         }
-        if (wantsUser()) {
-            situation.cluster().seen().stream()
+        if (needsUser()) {
+            context.cluster().seen().stream()
                     .filter(PreflightChecks::wasRefused)
                     .map(MemberReport::host)
-                    .forEach(told::add);
+                    .forEach(reported::add);
             if (!crossesOldest()) {
                 found.add(
                         new ClusterProblem(
@@ -162,18 +163,18 @@ final class PreflightChecks {
                                 AuthStatus.TELL_WHO));
             }
         }
-        ClusterHealthCheck.findings(situation.cluster()).stream()
-                .filter(f -> !told.contains(f.who()))
+        ClusterHealthCheck.findings(context.cluster()).stream()
+                .filter(f -> !reported.contains(f.who()))
                 .forEach(found::add);
     }
 
-    private boolean wantsUser() {
-        return situation.account() == AuthStatus.ON
+    private boolean needsUser() {
+        return context.account() == AuthStatus.ON
                 && args.access().user().isEmpty()
-                && situation.cluster().seen().stream().allMatch(PreflightChecks::wasRefused);
+                && context.cluster().seen().stream().allMatch(PreflightChecks::wasRefused);
     }
 
-    /** A member that tells its status to anybody may still refuse a read. */
+    /** A member that reports its status without authentication may still refuse a read. */
     private static boolean wasRefused(MemberReport seen) {
         return switch (seen) {
             case MemberReport.Silent _ -> true;
@@ -183,62 +184,61 @@ final class PreflightChecks {
 
     private void authentication() {
         boolean crosses = crossesOldest();
-        if (crosses && situation.account() == AuthStatus.ON) {
+        if (crosses && context.account() == AuthStatus.ON) {
             found.add(AUTHENTICATION_ACROSS_34);
         } else if (crosses
-                && situation.account() == AuthStatus.UNKNOWN
-                && !situation.cluster().answered().isEmpty()) {
+                && context.account() == AuthStatus.UNKNOWN
+                && !context.cluster().answered().isEmpty()) {
             found.add(
                     new ClusterProblem(
                             "the cluster",
-                            "cannot find out whether authentication is on; between 3.4 and 3.5"
-                                    + " it must be off",
+                            "cannot determine whether authentication is on; between 3.4 and 3.5 it must be off",
                             "see etcdctl auth status"));
         }
     }
 
     /**
-     * Checks for a pending downgrade, which members of 3.5 do not tell. They end when the cluster's
-     * version falls while a downgrade is enabled, and do not start with it either (v3.5.33:
+     * Checks for an enabled downgrade, which 3.5 members do not report. They exit if the cluster
+     * version drops while a downgrade is enabled, and fail to start while it is (v3.5.33:
      * server/etcdserver/api/membership/downgrade.go, mustDetectDowngrade).
      */
     private void pending() {
-        if (situation.pending() == DowngradeStatus.ON) {
+        if (context.pending() == DowngradeStatus.ON) {
             found.add(
                     new ClusterProblem(
                             "the cluster",
-                            "a downgrade is enabled on it, and its members of 3.5 "
-                                    + (route.to().equals(OLDEST)
+                            "a downgrade is enabled, and its 3.5 members "
+                                    + (step.to().equals(OLDEST)
                                             ? "would stop as soon as one runs " + OLDEST
-                                            : "do not start again while it is"),
+                                            : "cannot restart until it is cancelled"),
                             PendingDowngradeProbe.CALL_OFF));
-        } else if (situation.pending() == DowngradeStatus.UNKNOWN
-                && situation.account() != AuthStatus.ON
-                && situation.cluster().hasQuorum()) {
+        } else if (context.pending() == DowngradeStatus.UNKNOWN
+                && context.account() != AuthStatus.ON
+                && context.cluster().hasQuorum()) {
             found.add(
                     new ClusterProblem(
                             "the cluster",
-                            "cannot find out whether a downgrade is enabled",
-                            "check whether it keeps its leader, and run again"));
+                            "cannot determine whether a downgrade is enabled",
+                            "check that the leader is stable, and run again"));
         }
     }
 
-    /** Whether it goes from 3.5 to 3.4 or back. */
+    /** Whether the step is between 3.4 and 3.5, in either direction. */
     private boolean crossesOldest() {
-        return !route.from().equals(route.to())
-                && (route.from().equals(OLDEST) || route.to().equals(OLDEST));
+        return !step.from().equals(step.to())
+                && (step.from().equals(OLDEST) || step.to().equals(OLDEST));
     }
 
     private ClusterProblem learner(ListedMember member) {
         String id = MemberStatus.hex(member.id());
-        // A member gives its name when it starts for the first time.
+        // A member has no name until its first start.
         return member.name().isEmpty()
                 ? new ClusterProblem(
                         "the cluster",
                         "a learner was added and never started: " + id,
                         "start it, or etcdctl member remove " + id)
                 : new ClusterProblem(
-                        situation.cluster().name(member.id()),
+                        context.cluster().name(member.id()),
                         "it is a learner",
                         "promote or remove it first: etcdctl member promote "
                                 + id
@@ -249,12 +249,12 @@ final class PreflightChecks {
      * Members that are down or already on the target need no restart that the quorum would miss.
      */
     private void twoVotersOnRollback() {
-        ClusterState cluster = situation.cluster();
+        ClusterState cluster = context.cluster();
         boolean restartsVoter =
                 cluster.answered().stream()
                         .filter(member -> !member.status().learner())
                         .flatMap(member -> MinorVersion.parse(member.status().version()).stream())
-                        .anyMatch(minor -> !minor.equals(route.to()));
+                        .anyMatch(minor -> !minor.equals(step.to()));
         if (cluster.voters().size() == 2 && restartsVoter) {
             found.add(
                     new ClusterProblem(
@@ -265,46 +265,44 @@ final class PreflightChecks {
     }
 
     private void members() {
-        if (situation.cluster().voters().size() == 2) {
+        if (context.cluster().voters().size() == 2) {
             found.add(
                     new ClusterProblem(
                             "the cluster",
-                            "it has two members with a vote and needs both: restarting either"
-                                    + " one interrupts clients",
+                            "it has two voters and needs both: restarting either one interrupts clients",
                             "add a third member first, or remove one"));
         }
         if (!args.allowLearners()) {
-            situation.cluster().listed().stream()
+            context.cluster().listed().stream()
                     .filter(ListedMember::learner)
                     .map(this::learner)
                     .forEach(found::add);
         }
-        for (MemberReport.Answered a : situation.cluster().answered()) {
+        for (MemberReport.Answered a : context.cluster().answered()) {
             a.status()
                     .downgrade()
                     .filter(MemberStatus.Downgrade::enabled)
-                    .filter(d ->
-                            MinorVersion.parse(d.target()).filter(route.to()::equals).isEmpty())
+                    .filter(d -> MinorVersion.parse(d.target()).filter(step.to()::equals).isEmpty())
                     .ifPresent(d ->
                             found.add(
                                     new ClusterProblem(
                                             "the cluster",
                                             "a downgrade to "
                                                     + d.target()
-                                                    + " is under way, not one to "
-                                                    + route.to(),
-                                            "finish it with the playbook that started it, or give it up: "
+                                                    + " is in progress, not one to "
+                                                    + step.to(),
+                                            "finish it with the playbook that started it, or roll it back: "
                                                     + MinorVersion.parse(d.target())
                                                             .map(MinorVersion::next)
-                                                            .orElse(route.from())
+                                                            .orElse(step.from())
                                                             .playbookBack())));
         }
     }
 
     private void apiServers() {
-        for (HostReport seen : situation.hosts()) {
+        for (HostReport seen : context.hosts()) {
             List<DiscoveredMember> others =
-                    situation.hosts().stream()
+                    context.hosts().stream()
                             .filter(other -> !other.equals(seen))
                             .flatMap(other -> other.member().stream())
                             .toList();
@@ -317,10 +315,10 @@ final class PreflightChecks {
         }
     }
 
-    /** Against the middle one, so that a single wrong clock is the one that is named. */
+    /** Compares each clock with the median, so that a single wrong clock is the one reported. */
     private void clocks() {
         double[] ahead =
-                situation.hosts().stream()
+                context.hosts().stream()
                         .filter(h -> h.member().isPresent())
                         .mapToDouble(HostReport::ahead)
                         .sorted()
@@ -328,16 +326,17 @@ final class PreflightChecks {
         if (ahead.length < 2) {
             return;
         }
-        double middle = ahead[ahead.length / 2];
+        double median = ahead[ahead.length / 2];
         double blur =
-                situation.hosts().stream()
-                        .filter(h -> h.ahead() == middle)
+                context.hosts().stream()
+                        .filter(h -> h.ahead() == median)
                         .mapToDouble(HostReport::blur)
                         .max()
                         .orElse(0);
-        for (HostReport seen : situation.hosts()) {
-            double off = seen.ahead() - middle;
-            if (seen.member().isPresent() && Math.abs(off) - seen.blur() - blur > CLOCK_SECONDS) {
+        for (HostReport seen : context.hosts()) {
+            double off = seen.ahead() - median;
+            if (seen.member().isPresent()
+                    && Math.abs(off) - seen.blur() - blur > MAX_CLOCK_SKEW_SECONDS) {
                 found.add(
                         new ClusterProblem(
                                 seen.host(),
@@ -346,25 +345,25 @@ final class PreflightChecks {
                                         "its clock is about %.0f s %s the others",
                                         Math.abs(off),
                                         off > 0 ? "ahead of" : "behind"),
-                                "let all hosts follow one time service"));
+                                "synchronize the clocks of all hosts with one time source"));
             }
         }
     }
 
-    /** The options that the configuration will lose or gain, each rewrite once, with its hosts. */
-    static List<String> rewrites(PreflightContext situation, PreflightArguments args) {
-        VersionStep route = VersionStep.of(situation, args);
+    /** Lists the option rewrites, each once with the hosts that it applies to. */
+    static List<String> rewrites(PreflightContext context, PreflightArguments args) {
+        VersionStep step = VersionStep.of(context, args);
         SequencedMap<String, List<String>> rewrites = new LinkedHashMap<>();
-        for (HostReport seen : situation.hosts()) {
-            MinorVersion now = situation.runs(seen).map(MinorVersion::of).orElse(route.from());
+        for (HostReport seen : context.hosts()) {
+            MinorVersion now = context.runs(seen).map(MinorVersion::of).orElse(step.from());
             if (seen.member().filter(DiscoveredMember::isUnit).isEmpty()
-                    || now.equals(route.to())
-                    || !ConfigTranslator.knows(now, route.to())) {
+                    || now.equals(step.to())
+                    || !ConfigTranslator.knows(now, step.to())) {
                 continue;
             }
             MemberConfig config = seen.member().get().config(now);
             for (ConfigTranslation.Rewrite rewrite :
-                    ConfigTranslator.translate(config, now, route.to()).rewrites()) {
+                    ConfigTranslator.translate(config, now, step.to()).rewrites()) {
                 rewrites.computeIfAbsent(rewrite.toString(), _ -> new ArrayList<>())
                         .add(seen.host());
             }

@@ -32,14 +32,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state that is checked before a change of version.
+ * The state that is checked before a version change.
  *
- * @param hosts each host of the play, in the inventory's order
- * @param cluster what the members answered
+ * @param hosts each host of the play, in inventory order
+ * @param cluster the members' responses
  * @param account whether authentication is on
- * @param pending whether a downgrade is enabled that no member tells of
- * @param machine what the release's programs are for; empty when no release was given
- * @param offered the version that the release says it is of; empty likewise
+ * @param pending whether a downgrade is enabled that no member reports
+ * @param machine the architecture of the release; empty if no release was given
+ * @param offered the version of the release; empty if no release was given
  * @param release why the release cannot be used
  */
 record PreflightContext(
@@ -54,14 +54,14 @@ record PreflightContext(
     private static final double NANOS = 1e9;
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
-    /** The first patch of 3.4 that lives on when a 3.5 has been asked for its AuthStatus. */
+    /** The first 3.4 patch that survives an AuthStatus request sent to a 3.5 member. */
     private static final int READS_AUTH_STATUS = 31;
 
     PreflightContext {
         hosts = List.copyOf(hosts);
     }
 
-    /** Looks at all hosts and members side by side. */
+    /** Inspects all hosts and members in parallel. */
     static PreflightContext at(
             HostAccess host,
             MemberAccessByHost connections,
@@ -72,10 +72,10 @@ record PreflightContext(
             LocalReleaseCache releases)
             throws Failure, InterruptedException {
         List<HostAccess> all = host.partitionHosts();
-        List<HostReport> hosts = Parallel.all(all, h -> look(h, connections, to, discovery));
+        List<HostReport> hosts = Parallel.all(all, h -> inspect(h, connections, to, discovery));
         ClusterState cluster = ClusterQuery.at(host, connections);
         AuthStatus account = account(all, hosts, cluster, connections);
-        // Without a user, etcd would refuse this question; that is reported already.
+        // Without a user, etcd would reject this request; the missing user is reported elsewhere.
         DowngradeStatus pending =
                 account == AuthStatus.ON && connections.of(host).user().isEmpty()
                         ? DowngradeStatus.UNKNOWN
@@ -109,7 +109,7 @@ record PreflightContext(
         }
     }
 
-    private static HostReport look(
+    private static HostReport inspect(
             HostAccess host,
             MemberAccessByHost connections,
             MinorVersion to,
@@ -149,9 +149,9 @@ record PreflightContext(
     }
 
     /**
-     * Any member can tell; those that do not answer otherwise may just want to know who asks. Where
-     * there is a 3.4, it is the one to ask: what a 3.5 does for its answer goes through the log of
-     * all members, and a 3.4 before 3.4.31 dies of that entry.
+     * Queries whether authentication is on. Any member can answer, even one that rejects other
+     * requests for lack of credentials. A 3.4 member is preferred: 3.5 sends the request through
+     * the raft log, and 3.4 before 3.4.31 crashes on that entry.
      */
     private static AuthStatus account(
             List<HostAccess> all,
@@ -172,11 +172,11 @@ record PreflightContext(
                 fragile |= version.get().patch() < READS_AUTH_STATUS;
             }
         }
-        List<HostAccess> well = cluster.voters(all).stream().limit(1).toList();
-        AuthStatus said = account(oldest, connections);
-        return said != AuthStatus.UNKNOWN || fragile
-                ? said
-                : account(well.isEmpty() ? all : well, connections);
+        List<HostAccess> healthy = cluster.voters(all).stream().limit(1).toList();
+        AuthStatus status = account(oldest, connections);
+        return status != AuthStatus.UNKNOWN || fragile
+                ? status
+                : account(healthy.isEmpty() ? all : healthy, connections);
     }
 
     private static AuthStatus account(List<HostAccess> asked, MemberAccessByHost connections)
@@ -196,14 +196,14 @@ record PreflightContext(
         }
     }
 
-    /** The version to go to; where only a minor is wanted, with the patch that the release has. */
+    /** The target version, completed with the release's patch if only a minor version was given. */
     VersionNumber target(VersionNumber wanted) {
         return offered.filter(_ -> ArchiveVersionReader.isMinor(wanted))
                 .filter(v -> MinorVersion.of(v).equals(MinorVersion.of(wanted)))
                 .orElse(wanted);
     }
 
-    /** The version that the member of a host runs, by its own word or by its program's. */
+    /** The version that a host's member runs, from its status or else from its binary. */
     Optional<VersionNumber> runs(HostReport seen) {
         return version(cluster, seen);
     }

@@ -25,7 +25,7 @@ import java.util.Set;
 
 /** Checks that nothing blocks a change of version, and reports all problems at once. */
 public final class PreflightModule implements Module<PreflightArguments, PreflightModule.State> {
-    /** Opaque to others: what was looked at. */
+    /** The observed state, opaque to other classes. */
     public static final class State {
         private final PreflightContext situation;
 
@@ -49,16 +49,16 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                             "etcd.preflight",
                             PreflightArguments.class,
                             """
-                            Nothing stands in the way of bringing the cluster to another version. Looked at, on \
-                            all hosts side by side: one minor at a time, patches without known faults, \
-                            authentication, learners, a downgrade under way, alarms, members that are down, members \
-                            and inventory being the same, free space, the machine the release is for, clocks, \
-                            units, and options that the other version does not have. All that is wrong is told at \
-                            once, before anything is touched. A change that was cut off may go on, and one that \
-                            is done has nothing in its way.\
+                            Checks that nothing blocks a version change. The checks run on all hosts in parallel \
+                            and cover: one minor version at a time, patches with known faults, authentication, \
+                            learners, a downgrade in progress, alarms, members that are down, agreement between \
+                            the member list and the inventory, free space, the release's architecture, clocks, \
+                            units, and options that the target version lacks. All problems are reported at once, \
+                            before anything is changed. An interrupted change may resume, and a completed one \
+                            passes.\
                             """,
                             """
-                            - name: Nothing stands in the way
+                            - name: Run the preflight checks
                               etcd.preflight:
                                 to: 3.6.14
                                 archive: etcd-v3.6.14-linux-amd64.tar.gz
@@ -69,8 +69,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                             new DeclaredOutput(
                                     "rewrites",
                                     new ValueType.Items(ValueType.Simple.TEXT),
-                                    "What will be written differently in the members'"
-                                            + " configuration."),
+                                    "The rewrites that will be applied to the members' configuration."),
                             new DeclaredOutput(
                                     "left",
                                     ValueType.Simple.WHOLE,
@@ -80,8 +79,8 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
     private final LocalReleaseCache releases;
 
     /**
-     * @param discovery asks the hosts for their members
-     * @param releases the archives on this machine
+     * @param discovery finds the member on each host
+     * @param releases the local release archives
      */
     public PreflightModule(MemberDiscovery discovery, LocalReleaseCache releases) {
         this.discovery = discovery;
@@ -126,12 +125,12 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                     Act.quiet(
                             Act.Kind.CHECK,
                             "way back",
-                            "none is safe for "
+                            "no safe rollback for "
                                     + String.join(", ", oneWay)
                                     + ", which run a 3.4 before 3.4.32: a member that fails keeps"
                                     + " the new version"));
         }
-        // Told once, for whoever reads the plan; they hinder nothing.
+        // Warnings appear once, in the plan, and block nothing.
         return warnings.isEmpty() || call.done().isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(warnings, state, Set.of());

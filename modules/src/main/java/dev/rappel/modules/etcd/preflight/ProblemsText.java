@@ -6,24 +6,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Findings as text for a plan: numbered, and what to do about them with these numbers. */
+/** Formats problems for a plan as a numbered list, with help lines that refer to the numbers. */
 final class ProblemsText {
     private ProblemsText() {}
 
-    /** Several things as numbered lines; one alone needs no number. */
+    /** Formats the problems as numbered lines; a single problem gets no number. */
     static String seen(List<ClusterProblem> findings) {
         if (findings.size() == 1) {
             return findings.getFirst().who() + ": " + findings.getFirst().seen();
         }
         List<String> lines = new ArrayList<>();
-        lines.add(findings.size() + " problems were found, and nothing was touched:");
+        lines.add(findings.size() + " problems were found, and nothing was changed:");
         for (int i = 0; i < findings.size(); i++) {
             lines.add((i + 1) + ". " + findings.get(i).who() + ": " + findings.get(i).seen());
         }
         return String.join("\n", lines);
     }
 
-    /** The help, each thing once, with the numbers of the problems that it is for. */
+    /**
+     * Formats each distinct help line once, with the numbers of the problems that it applies to.
+     */
     static String help(List<ClusterProblem> findings) {
         if (findings.size() == 1) {
             return findings.getFirst().help();

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The step from one minor to the next, and what is wrong with taking it; pure.
+ * A step from one minor version to the next, and the problems that block it; pure.
  *
- * @param from the minor that the members run, those that have arrived aside
- * @param walkable whether there is a way from the one to the other at all
+ * @param from the minor version that the members run, ignoring those already on the target
+ * @param walkable whether the versions are equal or adjacent
  */
 record VersionStep(
         MinorVersion from, MinorVersion to, boolean walkable, List<ClusterProblem> findings) {
@@ -23,13 +23,12 @@ record VersionStep(
         findings = List.copyOf(findings);
     }
 
-    static VersionStep of(PreflightContext situation, PreflightArguments args) {
+    static VersionStep of(PreflightContext context, PreflightArguments args) {
         MinorVersion to = MinorVersion.of(args.to());
         List<ClusterProblem> found = new ArrayList<>();
         Map<String, VersionNumber> runs = new LinkedHashMap<>();
-        situation
-                .hosts()
-                .forEach(h -> situation.runs(h).ifPresent(version -> runs.put(h.host(), version)));
+        context.hosts()
+                .forEach(h -> context.runs(h).ifPresent(version -> runs.put(h.host(), version)));
         TreeSet<MinorVersion> others = new TreeSet<>();
         runs.values().stream()
                 .map(MinorVersion::of)
@@ -40,7 +39,7 @@ record VersionStep(
             found.add(
                     new ClusterProblem(
                             "the cluster",
-                            "its members run several minor versions: " + told(runs),
+                            "its members run several minor versions: " + describe(runs),
                             "bring all of them to one minor first"));
         } else if (wanted.isPresent() && !others.isEmpty() && !others.contains(wanted.get())) {
             found.add(
@@ -49,8 +48,8 @@ record VersionStep(
                             "the playbook starts from etcd "
                                     + wanted.get()
                                     + ", but the members run "
-                                    + told(runs),
-                            "use the playbook for the version that runs"));
+                                    + describe(runs),
+                            "use the playbook for the running version"));
         }
         MinorVersion from =
                 others.isEmpty()
@@ -63,17 +62,17 @@ record VersionStep(
                     new ClusterProblem(
                             "the cluster",
                             "from " + from + " to " + to + " is more than one minor version",
-                            "go to "
+                            "change to "
                                     + next
-                                    + " first, or take etcd-change-version.yml for the whole way"));
+                                    + " first, or use etcd-change-version.yml for all steps"));
         }
         if (!args.anyPatch()) {
-            MinimumPatches floors = MinimumPatches.of(from, to);
-            // The version that ran before may return, whatever its patch.
+            MinimumPatches minimums = MinimumPatches.of(from, to);
+            // A rollback may restore the previous version, whatever its patch.
             if (!args.back()) {
-                tooOld(from, situation.target(args.to())).ifPresent(found::add);
+                tooOld(from, context.target(args.to())).ifPresent(found::add);
             }
-            members(runs, floors, from, to, found);
+            members(runs, minimums, from, to, found);
         }
         return new VersionStep(from, to, near, found);
     }
@@ -85,8 +84,8 @@ record VersionStep(
     /** Returns why a release is too old to be installed on a cluster of another minor. */
     static Optional<ClusterProblem> tooOld(MinorVersion from, VersionNumber target) {
         MinorVersion to = MinorVersion.of(target);
-        MinimumPatches floors = MinimumPatches.of(from, to);
-        if (ArchiveVersionReader.isMinor(target) || target.patch() >= floors.target()) {
+        MinimumPatches minimums = MinimumPatches.of(from, to);
+        if (ArchiveVersionReader.isMinor(target) || target.patch() >= minimums.target()) {
             return Optional.empty();
         }
         String rollback =
@@ -100,18 +99,18 @@ record VersionStep(
         return Optional.of(
                 new ClusterProblem(
                         "the target",
-                        target + " is too old a patch of " + to + ": " + floors.fault(),
-                        "take " + to + "." + floors.target() + " or newer" + rollback));
+                        target + " is too old a patch of " + to + ": " + minimums.fault(),
+                        "use " + to + "." + minimums.target() + " or newer" + rollback));
     }
 
     private static void members(
             Map<String, VersionNumber> runs,
-            MinimumPatches floors,
+            MinimumPatches minimums,
             MinorVersion from,
             MinorVersion to,
             List<ClusterProblem> found) {
         runs.forEach((host, version) -> {
-            if (MinorVersion.of(version).equals(from) && version.patch() < floors.members()) {
+            if (MinorVersion.of(version).equals(from) && version.patch() < minimums.members()) {
                 found.add(
                         new ClusterProblem(
                                 host,
@@ -119,13 +118,13 @@ record VersionStep(
                                 "bring it to "
                                         + from
                                         + "."
-                                        + floors.members()
+                                        + minimums.members()
                                         + " or newer first"));
             }
         });
     }
 
-    private static String told(Map<String, VersionNumber> runs) {
+    private static String describe(Map<String, VersionNumber> runs) {
         return String.join(
                 ", ", runs.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList());
     }

@@ -1,9 +1,9 @@
 /**
- * Everything that can refuse a change of a cluster's version, found before anything is changed.
+ * Finds everything that blocks a version change, before anything is changed.
  *
- * <p>Looking is {@link dev.rappel.modules.etcd.preflight.PreflightContext}, judging is {@link
- * dev.rappel.modules.etcd.preflight.PreflightChecks} and pure. Changes nothing, and must not know
- * the tasks that come after it.
+ * <p>{@link dev.rappel.modules.etcd.preflight.PreflightContext} gathers the state, and the pure
+ * {@link dev.rappel.modules.etcd.preflight.PreflightChecks} evaluates it. This package must not
+ * depend on the tasks that follow it.
  */
 @NullMarked
 package dev.rappel.modules.etcd.preflight;

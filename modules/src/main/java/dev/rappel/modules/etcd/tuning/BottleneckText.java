@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Says what holds a cluster up: the network, a disk or a busy machine. */
+/** Describes a cluster's bottleneck: the network, a disk or an overloaded machine. */
 final class BottleneckText {
     /** A round trip that etcd's documentation calls slow, in milliseconds. */
     static final double SLOW_NETWORK = 50;
 
     /**
-     * The last buckets that are fast enough: 99 % of the writes are to take less than 10 ms to the
-     * log and 25 ms to the database, and buckets end at powers of two.
+     * The highest acceptable histogram buckets. The 99th percentile should be below 10 ms for WAL
+     * fsyncs and 25 ms for backend commits, and bucket bounds are powers of two.
      */
     private static final double FAST_FSYNC = 16;
 
@@ -20,7 +20,7 @@ final class BottleneckText {
 
     private BottleneckText() {}
 
-    /** A line for each thing that is slow, and one on what longer timers do about it. */
+    /** Returns one line per bottleneck, and one on whether longer timers would help. */
     static String of(MeasureModule.State state) {
         List<String> disks = new ArrayList<>();
         List<String> busy = new ArrayList<>();
@@ -49,7 +49,7 @@ final class BottleneckText {
             lines.add("the network is slow: a round trip takes " + text(roundTrip));
         }
         if (!disks.isEmpty()) {
-            lines.add("longer timers do not cure a slow disk");
+            lines.add("longer timers do not fix a slow disk");
         } else if (!busy.isEmpty()) {
             lines.add("longer timers only hide a busy machine");
         }

@@ -3,35 +3,35 @@ package dev.rappel.modules.etcd.tuning;
 import java.util.List;
 
 /**
- * The two timers by which members find out that they have no leader, in milliseconds.
+ * The two Raft timers that detect the loss of a leader, in milliseconds.
  *
- * @param heartbeat how often the leader says that it leads
- * @param election how long a member waits for it before it stands for election
+ * @param heartbeat the interval between the leader's heartbeats
+ * @param election how long a follower waits for a heartbeat before it starts an election
  */
 record ElectionTimers(long heartbeat, long election) {
-    /** Etcd's own, which suit every local network. */
+    /** etcd's defaults, which suit any local network. */
     static final ElectionTimers USUAL = new ElectionTimers(100, 1000);
 
-    private static final long LONGEST = 50_000;
+    private static final long MAX_ELECTION_TIMEOUT = 50_000;
     private static final int RATIO = 5;
 
     /**
-     * The heartbeats to choose from, each at most half as long again as the one before. So few, so
-     * that two measurements of one network come to the same.
+     * The candidate heartbeat intervals, each at most 1.5 times the previous one. The scale is
+     * coarse so that two measurements of one network yield the same value.
      */
     private static final List<Long> HEARTBEATS =
             List.of(
                     100L, 150L, 200L, 300L, 400L, 500L, 750L, 1000L, 1500L, 2000L, 3000L, 4000L,
                     5000L, 7500L, 10_000L);
 
-    /** Whether etcd starts with them (server/embed/config.go, Validate). */
+    /** Whether etcd accepts these values (server/embed/config.go, Validate). */
     boolean valid() {
-        return heartbeat > 0 && election >= RATIO * heartbeat && election <= LONGEST;
+        return heartbeat > 0 && election >= RATIO * heartbeat && election <= MAX_ELECTION_TIMEOUT;
     }
 
     /**
-     * Whether they suit a network: a heartbeat of half to one and a half round trips, or the usual
-     * one where that is longer, and an election timeout of ten round trips.
+     * Whether these timers suit a network: a heartbeat of 0.5 to 1.5 round trips (or the default,
+     * if longer), and an election timeout of at least ten round trips.
      */
     boolean suit(double roundTrip) {
         return valid()
@@ -40,36 +40,36 @@ record ElectionTimers(long heartbeat, long election) {
                 && election >= roundTrip * 10;
     }
 
-    /** The timers for a network. */
+    /** Returns the recommended timers for a round-trip time. */
     static ElectionTimers of(double roundTrip) {
         long heartbeat =
                 HEARTBEATS.stream()
                         .filter(h -> h >= roundTrip)
                         .findFirst()
                         .orElseGet(HEARTBEATS::getLast);
-        return new ElectionTimers(heartbeat, Math.min(LONGEST, heartbeat * 10));
+        return new ElectionTimers(heartbeat, Math.min(MAX_ELECTION_TIMEOUT, heartbeat * 10));
     }
 
     /**
-     * A round trip in words that are the same for all that get the same timers: a run refuses what
-     * its plan did not say.
+     * Describes a round-trip time by its range, so that all measurements that yield the same timers
+     * read the same: a run refuses to deviate from its plan.
      */
     static String words(double roundTrip) {
-        long most = of(roundTrip).heartbeat;
-        int at = HEARTBEATS.indexOf(most);
+        long upperBound = of(roundTrip).heartbeat;
+        int at = HEARTBEATS.indexOf(upperBound);
         return at == 0
-                ? "round trips between members take less than %d ms".formatted(most)
+                ? "round trips between members take less than %d ms".formatted(upperBound)
                 : "round trips between members take %d to %d ms"
-                        .formatted(HEARTBEATS.get(at - 1), most);
+                        .formatted(HEARTBEATS.get(at - 1), upperBound);
     }
 
     /**
-     * The values that all members have in turn on the way to these, of which only the last may be
-     * these. Meanwhile members with the old and the new ones work together, and none may wait less
-     * than five heartbeats of any other: it would stand for election between two of them.
+     * Returns the timers for each rolling pass towards these values. During a pass, old and new
+     * values coexist, and no election timeout may be shorter than five heartbeats of any other
+     * member, or it would trigger spurious elections.
      *
-     * @param now those of all members
-     * @return one or two
+     * @param now the current timers of all members
+     * @return one or two passes
      */
     List<ElectionTimers> from(List<ElectionTimers> now) {
         long slowest = now.stream().mapToLong(ElectionTimers::heartbeat).max().orElse(heartbeat);
@@ -81,7 +81,7 @@ record ElectionTimers(long heartbeat, long election) {
         } else if (soonest >= RATIO * heartbeat) {
             return List.of(new ElectionTimers(heartbeat, soonest), this);
         }
-        // Members differ, as after a pass that was broken off: the rest is for the next run.
+        // The members differ, as after an interrupted pass; the next run completes the change.
         long enough = RATIO * slowest;
         return List.of(new ElectionTimers(slowest, enough), new ElectionTimers(heartbeat, enough));
     }

@@ -12,20 +12,17 @@ import java.util.List;
 /** Arguments of {@code etcd.measure}. */
 public record MeasureArguments(
         @Doc(
-                        "How long to measure; `0s`: what each member has counted since its start."
-                                + " Round trips are noted every 30 seconds, so take ten minutes for them;"
-                                + " the plan and the run measure one after the other.")
+                        "How long to measure; `0s` uses each member's metrics since its start. Round trips are sampled every 30 seconds, so allow ten minutes for them. The plan and the run each measure separately.")
                 @DefaultFromVariable("etcd_measure_for")
                 @DefaultValue("0s")
                 @ExampleValue("10m")
                 Duration time,
-        @Doc(
-                        "The heartbeat interval to have, in milliseconds; 0 for the one that suits the network.")
+        @Doc("The desired heartbeat interval, in milliseconds; 0 derives it from the network.")
                 @DefaultFromVariable("etcd_heartbeat")
                 @DefaultValue("0")
                 @ExampleValue("500")
                 long heartbeat,
-        @Doc("The election timeout to have, in milliseconds; 0 for ten heartbeats.")
+        @Doc("The desired election timeout, in milliseconds; 0 means ten heartbeats.")
                 @DefaultFromVariable("etcd_election")
                 @DefaultValue("0")
                 @ExampleValue("5000")
@@ -38,7 +35,7 @@ public record MeasureArguments(
         }
         if (heartbeat > 0 && !wanted(heartbeat, election).valid()) {
             throw new IllegalArgumentException(
-                    "etcd needs an `election` of 5 heartbeats or more, and at most 50000");
+                    "`election` must be at least 5 heartbeats and at most 50000");
         }
     }
 
@@ -46,7 +43,7 @@ public record MeasureArguments(
         return new ElectionTimers(heartbeat, election == 0 ? 10 * heartbeat : election);
     }
 
-    /** The timers to have on a network that is this fast, from those that there are. */
+    /** Chooses the timers for a round-trip time, keeping the current ones if they suit it. */
     ElectionTimers timers(double roundTrip, List<ElectionTimers> now) {
         if (heartbeat > 0) {
             return wanted(heartbeat, election);

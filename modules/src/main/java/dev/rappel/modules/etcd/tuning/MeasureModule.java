@@ -32,14 +32,14 @@ import java.util.function.ToDoubleFunction;
 /** Measures the network between members and their disks, and finds the timers that suit them. */
 public final class MeasureModule implements ReadOnlyModule<MeasureArguments, MeasureModule.State> {
     /**
-     * A member's numbers.
+     * The measurements of one member.
      *
-     * @param roundTrip to the slowest peer, in milliseconds
-     * @param timers those in its configuration
+     * @param roundTrip the round-trip time to the slowest peer, in milliseconds
+     * @param timers its configured timers
      */
     record Measured(String host, MemberMetrics metrics, double roundTrip, ElectionTimers timers) {}
 
-    /** The numbers of all members. */
+    /** The measurements of all members. */
     record State(List<Measured> members) {
         State {
             members = List.copyOf(members);
@@ -62,7 +62,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
         return new DeclaredOutput(name, ValueType.Simple.DECIMAL, doc + " In milliseconds.");
     }
 
-    private static DeclaredOutput whole(String name, String doc) {
+    private static DeclaredOutput integer(String name, String doc) {
         return new DeclaredOutput(name, ValueType.Simple.WHOLE, doc + " In milliseconds.");
     }
 
@@ -71,11 +71,11 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                             "etcd.measure",
                             MeasureArguments.class,
                             """
-                            Measures how fast members reach each other and how fast their disks are, from what they \
-                            count themselves, and says which of them is slow. Where members have run for less than \
-                            five minutes their hosts ping each other. Tells the timers that suit the \
-                            network, too, and the ones to have first where a running cluster can only get there \
-                            in two passes. Timers that suit it already stay. Changes nothing.\
+                            Measures peer round trips and disk latency from the members' metrics, and reports \
+                            which is slow. If members have run for less than five minutes, their hosts ping each \
+                            other instead. Also recommends timers for the network, with intermediate values if a \
+                            running cluster needs two passes to reach them. Timers that already suit the network \
+                            are kept. Changes nothing.\
                             """,
                             """
                             - etcd.measure:
@@ -87,23 +87,24 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                             new DeclaredOutput(
                                     "verdict",
                                     ValueType.Simple.TEXT,
-                                    "What is slow, a line for each."),
+                                    "The bottlenecks, one per line."),
                             new DeclaredOutput(
                                     "why",
                                     ValueType.Simple.TEXT,
-                                    "Why these timers are to be had."),
+                                    "The reason for choosing these timers."),
                             milliseconds("round_trip", "The mean round trip of the slowest pair."),
-                            milliseconds("fsync", "99 % of the writes to the log take no longer."),
-                            milliseconds("commit", "99 % of the writes to the database likewise."),
-                            whole("heartbeat", "The heartbeat interval that suits."),
-                            whole("election", "The election timeout that suits."),
-                            whole("first_heartbeat", "The heartbeat interval of the first pass."),
-                            whole("first_election", "The election timeout of the first pass."));
+                            milliseconds("fsync", "The 99th percentile of WAL fsync latency."),
+                            milliseconds(
+                                    "commit", "The 99th percentile of backend commit latency."),
+                            integer("heartbeat", "The recommended heartbeat interval."),
+                            integer("election", "The recommended election timeout."),
+                            integer("first_heartbeat", "The heartbeat interval of the first pass."),
+                            integer("first_election", "The election timeout of the first pass."));
 
     private final MemberDiscovery discovery;
 
     /**
-     * @param discovery asks the hosts for their members
+     * @param discovery finds the member on each host
      */
     public MeasureModule(MemberDiscovery discovery) {
         this.discovery = discovery;
@@ -130,7 +131,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                 }
                 counted = later;
             }
-            // Only members that are quick to answer prove that the network is, too.
+            // Fast responses prove that the network is fast; slow ones may be due to a busy member.
             boolean known =
                     counted.stream()
                             .allMatch(m ->
@@ -153,7 +154,10 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
         });
     }
 
-    /** The round trip to the slowest peer by pings; the host itself is the fastest one. */
+    /**
+     * Pings all members and returns the slowest round trip. Including the host itself is harmless,
+     * as it is the fastest.
+     */
     private static double ping(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         List<String> peers = new ArrayList<>();
@@ -173,8 +177,9 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                 .mapToDouble(Double::parseDouble)
                 .max()
                 .orElseThrow(() ->
-                        Failure.of(Failure.Kind.FAILED, "no round trip to a peer can be measured")
-                                .why("neither pings nor connections to the peers' port come back")
+                        Failure.of(Failure.Kind.FAILED, "cannot measure the round trip to any peer")
+                                .why(
+                                        "the peers answer neither pings nor connections to the peer port")
                                 .help("try again once the members have run for a few minutes"));
     }
 
@@ -196,11 +201,11 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                 number(config, "election-timeout", ElectionTimers.USUAL.election()));
     }
 
-    private static long number(Optional<MemberConfig> config, String option, long usual) {
+    private static long number(Optional<MemberConfig> config, String option, long defaultValue) {
         return config.flatMap(c -> c.value(option))
                 .filter(value -> value.matches("[0-9]{1,9}"))
                 .map(Long::valueOf)
-                .orElse(usual);
+                .orElse(defaultValue);
     }
 
     @Override
@@ -217,7 +222,9 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                 .put("verdict", BottleneckText.of(state))
                 .put(
                         "why",
-                        call.args().heartbeat() > 0 ? "asked for" : ElectionTimers.words(roundTrip))
+                        call.args().heartbeat() > 0
+                                ? "as requested"
+                                : ElectionTimers.words(roundTrip))
                 .put("round_trip", decimal(roundTrip))
                 .put("fsync", decimal(state.slowest(MemberMetrics::fsync)))
                 .put("commit", decimal(state.slowest(MemberMetrics::commit)))

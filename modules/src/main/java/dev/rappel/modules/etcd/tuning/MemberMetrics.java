@@ -9,11 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The numbers that a member counts since its start, from its answer in the text format of
- * Prometheus.
+ * A member's metrics since its start, parsed from the Prometheus text format.
  *
- * @param samples by name and labels, as they are written there
- * @param seconds how long it took to count them
+ * @param samples the values by metric name and labels, as written in the response
+ * @param seconds the time span that the samples cover
  */
 record MemberMetrics(Map<String, Double> samples, double seconds) {
     private static final String ROUND_TRIP = "etcd_network_peer_round_trip_time_seconds";
@@ -23,24 +22,24 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
     private static final String STARTED = "process_start_time_seconds";
 
     /**
-     * The samples of five minutes: etcd notes a smoothed round trip to a peer twice every 30
+     * Five minutes of samples: etcd records a smoothed round trip to each peer twice every 30
      * seconds (rafthttp/probing_status.go).
      */
-    private static final double ENOUGH = 20;
+    private static final double MIN_ROUND_TRIP_SAMPLES = 20;
 
-    /** The number of late heartbeats that each start of a member brings. */
-    private static final double HANDFUL = 10;
+    /** The number of late heartbeats that a normal member start causes. */
+    private static final double STARTUP_LATE_HEARTBEATS = 10;
 
     private static final double HOUR = 3600;
     private static final Pattern BOUND = Pattern.compile("le=\"([^\"]+)\"");
-    private static final double MOST = 0.99;
+    private static final double QUANTILE = 0.99;
 
     MemberMetrics {
         samples = Map.copyOf(samples);
     }
 
     /**
-     * @param now when the member said so, in seconds since 1970
+     * @param now the time of the response, in Unix seconds
      */
     static MemberMetrics parse(String text, double now) {
         Map<String, Double> samples = new HashMap<>();
@@ -51,13 +50,16 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
                     try {
                         samples.put(line.substring(0, at), Double.valueOf(line.substring(at + 1)));
                     } catch (NumberFormatException noNumber) {
-                        // A sample of something else, with a time behind it.
+                        // An unrelated sample with a trailing timestamp.
                     }
                 });
         return new MemberMetrics(samples, now - samples.getOrDefault(STARTED, now));
     }
 
-    /** The same since an earlier reading; of a member that was restarted meanwhile, all of it. */
+    /**
+     * Returns the difference from an earlier reading, or this reading if the member restarted in
+     * between.
+     */
     MemberMetrics since(MemberMetrics earlier) {
         boolean restarted =
                 earlier.samples.getOrDefault(FSYNC + "_count", 0.0)
@@ -71,14 +73,14 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
         return new MemberMetrics(difference, seconds - earlier.seconds);
     }
 
-    /** Whether the member has measured its round trips often enough to go by them. */
+    /** Whether there are enough round-trip samples to rely on. */
     boolean knowsRoundTrips() {
         return samples.entrySet().stream()
                         .filter(sample -> sample.getKey().startsWith(ROUND_TRIP + "_count"))
                         .mapToDouble(Map.Entry::getValue)
                         .min()
                         .orElse(0)
-                >= ENOUGH;
+                >= MIN_ROUND_TRIP_SAMPLES;
     }
 
     /** The mean round trip to the slowest peer, in milliseconds; 0 where none was measured yet. */
@@ -97,34 +99,35 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
     }
 
     /**
-     * The round trip on the network alone: that of a ping, which no busy member delays, where the
-     * member's own are few, or much longer.
+     * Estimates the pure network round trip. Uses the ping, which a busy member does not delay, if
+     * the member's own samples are few or much slower.
      */
     double network(double ping) {
         return knowsRoundTrips() && ping > roundTrip() / 2 ? roundTrip() : ping;
     }
 
-    /** The time within which 99 % of the writes to the log were on the disk, in milliseconds. */
+    /** The 99th percentile of WAL fsync latency, in milliseconds. */
     double fsync() {
-        return most(FSYNC);
+        return percentile99(FSYNC);
     }
 
-    /** The same for writes to the database. */
+    /** The 99th percentile of backend commit latency, in milliseconds. */
     double commit() {
-        return most(COMMIT);
+        return percentile99(COMMIT);
     }
 
     /**
-     * The number of heartbeats an hour that the member sent late as a leader; 0 for a handful in
-     * all.
+     * The late heartbeats per hour that the member sent as leader; 0 if the total is negligible.
      */
     long lateHeartbeats() {
         double late = samples.getOrDefault(HEARTBEATS, 0.0);
-        return late < HANDFUL ? 0 : Math.round(late * HOUR / Math.max(HOUR, seconds));
+        return late < STARTUP_LATE_HEARTBEATS
+                ? 0
+                : Math.round(late * HOUR / Math.max(HOUR, seconds));
     }
 
     /** The upper bound of the bucket that the 99th percentile is in. */
-    private double most(String histogram) {
+    private double percentile99(String histogram) {
         TreeMap<Double, Double> buckets = new TreeMap<>();
         samples.forEach((name, count) -> {
             Matcher bound = BOUND.matcher(name);
@@ -138,7 +141,7 @@ record MemberMetrics(Map<String, Double> samples, double seconds) {
         double all = buckets.isEmpty() ? 0 : buckets.lastEntry().getValue();
         List<Double> bounds = new ArrayList<>(buckets.keySet());
         for (double bound : bounds) {
-            if (all > 0 && buckets.getOrDefault(bound, 0.0) >= all * MOST) {
+            if (all > 0 && buckets.getOrDefault(bound, 0.0) >= all * QUANTILE) {
                 return Double.isInfinite(bound) && bounds.size() > 1
                         ? bounds.get(bounds.size() - 2) * 1000
                         : bound * 1000;

@@ -9,13 +9,12 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 /** Arguments of {@code etcd.traffic}. */
 public record PeerTrafficPriorityArguments(
         @Doc(
-                        "`present`: packets for peers go first. `absent`: packets go as they did before,"
-                                + " and nothing is left of it.")
+                        "`present` prioritizes peer traffic; `absent` removes the prioritization and its unit.")
                 @DefaultFromVariable("etcd_traffic")
                 @DefaultValue("present")
                 State state,
         @FlattenedRecord MemberAccess access) {
-    /** Whether packets are ordered. */
+    /** Whether peer traffic is prioritized. */
     public enum State {
         PRESENT,
         ABSENT

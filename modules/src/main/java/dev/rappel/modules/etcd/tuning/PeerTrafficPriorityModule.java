@@ -34,14 +34,13 @@ public final class PeerTrafficPriorityModule
                     "etcd.traffic",
                     PeerTrafficPriorityArguments.class,
                     """
-                    Packets for etcd's peers leave the host before those for its clients, so that members stay \
-                    in touch while clients fill the line. `tc` orders them on the interface that leads to \
-                    the peers, for IPv4 and IPv6; a unit of its own, `etcd-traffic.service`, does so again after a \
-                    boot. It takes the place of the kernel's own queues; an interface whose queues somebody \
-                    else has set is refused.\
+                    Prioritizes peer traffic over client traffic, so that members stay connected while clients \
+                    saturate the link. `tc` configures the interface that leads to the peers, for IPv4 and IPv6, \
+                    and the unit `etcd-traffic.service` reapplies this after a boot. Replaces the kernel's \
+                    default qdisc; refuses an interface whose qdisc was set by another tool.\
                     """,
                     """
-                    - name: Send to peers before clients
+                    - name: Prioritize peer traffic
                       etcd.traffic:
                       become: true
                     """);
@@ -56,7 +55,7 @@ public final class PeerTrafficPriorityModule
             ModuleCall<PeerTrafficPriorityArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             if (call.args().state() == State.ABSENT) {
-                return look(host, List.of(), new TreeSet<>(), new TreeSet<>());
+                return inspect(host, List.of(), new TreeSet<>(), new TreeSet<>());
             }
             List<String> names = new ArrayList<>();
             SortedSet<Integer> peers = new TreeSet<>();
@@ -75,11 +74,11 @@ public final class PeerTrafficPriorityModule
                     }
                 }
             }
-            return look(host, names, peers, clients);
+            return inspect(host, names, peers, clients);
         });
     }
 
-    private static PeerTrafficPriorityState look(
+    private static PeerTrafficPriorityState inspect(
             HostAccess host,
             List<String> names,
             SortedSet<Integer> peers,
@@ -118,7 +117,7 @@ public final class PeerTrafficPriorityModule
                                 kind,
                                 PeerTrafficPriorityUnit.NAME,
                                 wanted.isEmpty()
-                                        ? "packets go as they did before"
+                                        ? "stop prioritizing peer traffic"
                                         : state.description()
                                                 + (kind == Act.Kind.CREATE
                                                         ? "; new, 0644, root:root"

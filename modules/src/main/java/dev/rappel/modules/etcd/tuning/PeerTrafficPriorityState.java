@@ -11,15 +11,15 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /**
- * The way in which a host sends to its peers.
+ * The traffic control state of the interfaces through which a host reaches its peers.
  *
- * @param unit what its packets are to be ordered by
- * @param tc the path of {@code tc}; empty where there is none
- * @param installed the text of the unit that orders them; empty for none
- * @param active whether that has been started, and will be after a boot
- * @param queues what each interface has, as {@code tc} tells it
- * @param below {@code VLAN INTERFACE}, for those whose packets wait at another one
- * @param filters of each interface
+ * @param unit the desired prioritization
+ * @param tc the path of {@code tc}; empty if it is not installed
+ * @param installed the content of the installed unit file; empty if there is none
+ * @param active whether that unit is active and enabled
+ * @param queues the root qdisc of each interface, as printed by {@code tc}
+ * @param below {@code VLAN INTERFACE} for each interface whose packets queue on an underlying one
+ * @param filters the number of filters on each interface
  */
 record PeerTrafficPriorityState(
         PeerTrafficPriorityUnit unit,
@@ -35,7 +35,7 @@ record PeerTrafficPriorityState(
         filters = List.copyOf(filters);
     }
 
-    /** Reads the answer of {@code traffic.sh}. */
+    /** Parses the output of {@code traffic.sh}. */
     static PeerTrafficPriorityState parse(
             ScriptResult reply, SortedSet<Integer> peers, SortedSet<Integer> clients)
             throws Failure {
@@ -45,7 +45,7 @@ record PeerTrafficPriorityState(
                     .why(
                             unknown.isEmpty()
                                     ? String.join(" ", reply.lastLines())
-                                    : "the host does not know " + String.join(", ", unknown));
+                                    : "the host cannot resolve " + String.join(", ", unknown));
         }
         List<String> queues = all(reply, "queue");
         return new PeerTrafficPriorityState(
@@ -77,12 +77,12 @@ record PeerTrafficPriorityState(
         return line.substring(0, line.indexOf(' '));
     }
 
-    /** The text of the unit that is to be there; empty where no peer is on another host. */
+    /** The desired content of the unit file; empty if no peer is on another host. */
     String wanted() {
         return queues.isEmpty() ? "" : unit.text(tc);
     }
 
-    /** Whether the interfaces have what the unit sets, and nothing twice. */
+    /** Whether the interfaces have exactly the qdiscs and filters that the unit sets. */
     boolean inForce() {
         return active
                 && queues.stream().allMatch(PeerTrafficPriorityState::isOurs)
@@ -93,17 +93,17 @@ record PeerTrafficPriorityState(
         return queue.contains(" " + PeerTrafficPriorityUnit.HANDLE + " ");
     }
 
-    /** Whether the kernel set it up by itself: it gives its own no handle. */
+    /** Whether this is the kernel's default qdisc, which has no handle. */
     private static boolean isKernels(String queue) {
         return !queue.contains(" qdisc ") || queue.contains(" 0: ");
     }
 
-    /** The reason why packets cannot be ordered here; empty where they can. */
+    /** Returns why traffic cannot be prioritized on this host, if so. */
     Optional<Change<PeerTrafficPriorityState>> refusal() {
         if (tc.isEmpty()) {
             return Optional.of(
                     new Change.Blocked<>(
-                            "there is no tc on the host to order packets with",
+                            "tc is not installed on the host",
                             "install iproute2 (Debian) or iproute-tc (Red Hat)",
                             Change.Lifted.BY_ACTS));
         }
@@ -111,9 +111,9 @@ record PeerTrafficPriorityState(
             String[] names = below.getFirst().split(" ", 2);
             return Optional.of(
                     new Change.Blocked<>(
-                            "%s leads to the peers, but packets wait at %s below it"
+                            "%s leads to the peers, but its packets queue on the underlying %s"
                                     .formatted(names[0], names[1]),
-                            "order them there by hand, or leave `traffic` out of `tune`"));
+                            "prioritize traffic there manually, or leave `traffic` out of `tune`"));
         }
         return queues.stream()
                 .filter(queue -> !isOurs(queue) && !isKernels(queue))
@@ -125,16 +125,15 @@ record PeerTrafficPriorityState(
                                     + name
                                     + ": "
                                     + queue.substring(name.length() + 1).strip(),
-                            "leave `traffic` out of `tune`; or, where nobody needs them:"
-                                    + " tc qdisc del dev "
+                            "leave `traffic` out of `tune`; or, if they are not needed: tc qdisc del dev "
                                     + name
                                     + " root");
                 });
     }
 
-    /** The effect of the unit in words, for the plan. */
+    /** Describes the unit's effect for the plan. */
     String description() {
-        return "on %s, port %s goes before %s"
+        return "on %s, port %s has priority over %s"
                 .formatted(
                         String.join(" and ", unit.interfaces()),
                         ports(unit.peers()),
@@ -145,7 +144,7 @@ record PeerTrafficPriorityState(
         return ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    /** The state once a unit of that text is there, or none. */
+    /** Returns the state after installing a unit with this content, or removing it if empty. */
     PeerTrafficPriorityState with(String text) {
         return new PeerTrafficPriorityState(
                 unit,

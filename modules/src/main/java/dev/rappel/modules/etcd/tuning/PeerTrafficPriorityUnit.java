@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * The unit that orders a host's packets, now and after each boot.
+ * The systemd unit that prioritizes peer traffic, now and after each boot.
  *
- * @param interfaces those that lead to the peers
- * @param peers the ports at which members answer each other
- * @param clients the ports at which they answer clients
+ * @param interfaces the interfaces that lead to the peers
+ * @param peers the peer ports
+ * @param clients the client ports
  */
 record PeerTrafficPriorityUnit(
         List<String> interfaces, SortedSet<Integer> peers, SortedSet<Integer> clients) {
     static final String NAME = "etcd-traffic.service";
 
-    /** The handle of our queues, by which they are told from anybody else's. */
+    /** The handle that identifies our qdiscs. */
     static final String HANDLE = "2380:";
 
     private static final String START =
@@ -31,9 +31,9 @@ record PeerTrafficPriorityUnit(
             """;
 
     /**
-     * The queues of one interface, and their end. {@code prio} has three bands, by default the
-     * second one for all that says nothing of its urgency. Some kernels have no {@code prio}; htb
-     * with more than any line carries orders packets in the same way, and never holds one back.
+     * Sets up the qdisc of one interface. {@code prio} has three bands, and unmarked traffic goes
+     * to the second. Some kernels lack {@code prio}; htb with a rate above any link speed
+     * prioritizes in the same way and never throttles.
      */
     private static final String QUEUES =
             """
@@ -48,7 +48,7 @@ record PeerTrafficPriorityUnit(
             ExecStopPost=-TC qdisc del dev IF root handle 2380:
             """;
 
-    /** IPv4 and IPv6 need filters of their own, under another {@code prio}. */
+    /** IPv4 and IPv6 need separate filters with different {@code prio} values. */
     private static final String FILTER =
             """
             ExecStart=TC filter add dev IF parent 2380: protocol ip prio %1$d u32 match ip %2$s %3$d 0xffff flowid 2380:%4$d
@@ -56,7 +56,7 @@ record PeerTrafficPriorityUnit(
             """;
 
     /**
-     * The text of the unit's file.
+     * Returns the content of the unit file.
      *
      * @param tc the path of {@code tc} on the host
      */
@@ -73,14 +73,14 @@ record PeerTrafficPriorityUnit(
         return text.append("\n[Install]\nWantedBy=multi-user.target\n").toString();
     }
 
-    /** Filters are asked in the order of their {@code prio}, those for peers first. */
+    /** Filters are evaluated in {@code prio} order, peer filters first. */
     private static String filters(int port, int band) {
         int first = 2 * band - 1;
         return FILTER.formatted(first, "sport", port, band, first + 1)
                 + FILTER.formatted(first, "dport", port, band, first + 1);
     }
 
-    /** The number of filters that each interface has with it. */
+    /** The number of filters that the unit adds to each interface. */
     long filters() {
         return 4L * (peers.size() + clients.stream().filter(p -> !peers.contains(p)).count());
     }

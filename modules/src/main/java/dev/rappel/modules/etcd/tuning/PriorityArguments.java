@@ -12,8 +12,7 @@ import java.util.TreeMap;
 /** Arguments of {@code etcd.priority}. */
 public record PriorityArguments(
         @Doc(
-                        "Priorities by systemd's names: IOSchedulingClass, IOSchedulingPriority,"
-                                + " IOWeight, CPUWeight, Nice, OOMScoreAdjust. `{}` for none of its own.")
+                        "Priorities by systemd's names: IOSchedulingClass, IOSchedulingPriority, IOWeight, CPUWeight, Nice, OOMScoreAdjust. `{}` removes the overrides.")
                 @DefaultFromVariable("etcd_priorities")
                 @DefaultValue(
                         "{IOSchedulingClass: best-effort, IOSchedulingPriority: 0, IOWeight: 1000,"
@@ -25,7 +24,7 @@ public record PriorityArguments(
                 @DefaultValue("etcd")
                 @ExampleValue("etcd")
                 String unit) {
-    /** The lowest and the highest value of each setting that is a number. */
+    /** The range of each numeric setting. */
     private static final Map<String, int[]> NUMBERS =
             Map.of(
                     "IOSchedulingPriority", new int[] {0, 7},
@@ -44,7 +43,8 @@ public record PriorityArguments(
     private static void check(String name, String value) {
         int[] range = NUMBERS.get(name);
         if (range == null && !name.equals(IO_CLASS)) {
-            throw new IllegalArgumentException("`" + name + "` is no priority that a unit gives");
+            throw new IllegalArgumentException(
+                    "`" + name + "` is not a supported priority setting");
         }
         boolean fits =
                 range == null
@@ -54,7 +54,7 @@ public record PriorityArguments(
                                 && Integer.parseInt(value) <= range[1];
         if (!fits) {
             throw new IllegalArgumentException(
-                    "`%s` is %s, not `%s`"
+                    "`%s` must be %s, not `%s`"
                             .formatted(
                                     name,
                                     range == null
@@ -64,7 +64,7 @@ public record PriorityArguments(
         }
     }
 
-    /** The text of the drop-in that sets them; empty for none. */
+    /** The content of the drop-in; empty if there are no settings. */
     String dropIn() {
         if (settings.isEmpty()) {
             return "";

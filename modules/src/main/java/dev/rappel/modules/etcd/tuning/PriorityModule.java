@@ -18,19 +18,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Gives a member priority over other programs on its host. */
+/** Gives a member priority over other processes on its host. */
 public final class PriorityModule implements Module<PriorityArguments, PriorityState> {
     public static final ModuleSpec<PriorityArguments> SPEC =
             ModuleSpec.of(
                     "etcd.priority",
                     PriorityArguments.class,
                     """
-                    The member has these priorities on disk, processor and in memory: at once for all threads \
-                    of the running process, without a restart, and in a drop-in of its unit for the next start. \
-                    The plan says what the I/O scheduler of its disk ignores.\
+                    Sets the member's I/O, CPU and OOM priorities: immediately for all threads of the running \
+                    process, without a restart, and in a drop-in of its unit for the next start. The plan lists \
+                    the settings that the disk's I/O scheduler ignores.\
                     """,
                     """
-                    - name: Put etcd first on its host
+                    - name: Prioritize etcd on its host
                       etcd.priority:
                         settings: {Nice: -10, OOMScoreAdjust: -900}
                       become: true
@@ -72,16 +72,16 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
         List<String> description = new ArrayList<>();
         description.add(
                 wanted.isEmpty()
-                        ? "priorities as its unit has them"
+                        ? "revert to the unit's own priorities"
                         : missing.isEmpty()
                                 ? "priorities for its next start"
                                 : String.join(", ", missing));
         List<String> fixed = state.fixed(wanted);
         if (!fixed.isEmpty()) {
             description.add(
-                    "not before its next start: "
+                    "deferred to its next start: "
                             + String.join(", ", fixed)
-                            + ", which root may not change here");
+                            + ", which root cannot change on this host");
         }
         description.addAll(state.ignored(wanted));
         if (differs && state.installed().isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.Map;
 /**
  * The priorities of a member, in its unit and in its process.
  *
- * @param answer of {@code priority.sh}
+ * @param answer the output of {@code priority.sh}
  */
 record PriorityState(Map<String, String> answer, List<String> disks) {
     PriorityState {
@@ -32,44 +32,44 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
                         .toList());
     }
 
-    private String said(String name) {
+    private String field(String name) {
         return answer.getOrDefault(name, "");
     }
 
     boolean isUnit() {
-        return said("LoadState").equals("loaded");
+        return field("LoadState").equals("loaded");
     }
 
     boolean runs() {
-        return !said("pid").isEmpty();
+        return !field("pid").isEmpty();
     }
 
-    /** Whether the unit runs something that is not etcd, such as a container with it. */
+    /** Whether the unit runs something other than etcd, such as a container runtime. */
     boolean runsOther() {
-        return !runs() && said("ActiveState").equals("active");
+        return !runs() && field("ActiveState").equals("active");
     }
 
-    /** The text of the drop-in that is there; empty for none. */
+    /** The content of the installed drop-in; empty if there is none. */
     String installed() {
-        return new String(Base64.getDecoder().decode(said("installed")), StandardCharsets.UTF_8);
+        return new String(Base64.getDecoder().decode(field("installed")), StandardCharsets.UTF_8);
     }
 
     /**
-     * The priorities that the process has not, {@code Nice 0 → -10}; none where this host lets
-     * nobody change them, and only the next start may.
+     * Lists the priorities that differ in the running process, as {@code Nice 0 → -10}. Omits those
+     * that this host only allows to change at the next start.
      */
     List<String> missing(Map<String, String> wanted) {
         Map<String, String> now = new LinkedHashMap<>();
         if (runs() && answer.containsKey("nice_allowed")) {
-            String[] io = said("io").split(": prio ", 2);
+            String[] io = field("io").split(": prio ", 2);
             now.put(PriorityArguments.IO_CLASS, io[0]);
-            if (io.length > 1) { // idle has none
+            if (io.length > 1) { // the idle class has no priority level
                 now.put("IOSchedulingPriority", io[1]);
             }
-            now.put("Nice", said("nice"));
+            now.put("Nice", field("nice"));
         }
         if (runs() && answer.containsKey("oom_allowed")) {
-            now.put("OOMScoreAdjust", said("oom"));
+            now.put("OOMScoreAdjust", field("oom"));
         }
         List<String> missing = new ArrayList<>();
         now.forEach((name, value) -> {
@@ -81,7 +81,7 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
         return missing;
     }
 
-    /** The priorities that nobody may change on this host while the process runs. */
+    /** The priorities that cannot be changed on this host while the process runs. */
     List<String> fixed(Map<String, String> wanted) {
         return wanted.keySet().stream()
                 .filter(name -> !name.endsWith("Weight"))
@@ -91,14 +91,14 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
                 .toList();
     }
 
-    /** The priorities that the disks of the log ignore, a line for each. */
+    /** Lists the priorities that the WAL's disks ignore, one line per disk. */
     List<String> ignored(Map<String, String> wanted) {
         List<String> lines = new ArrayList<>();
         for (String disk : disks) {
             String scheduler = disk.substring(disk.indexOf(' ') + 1);
             List<String> ignored =
                     wanted.keySet().stream()
-                            .filter(name -> name.startsWith("IO") && !heeds(scheduler, name))
+                            .filter(name -> name.startsWith("IO") && !honors(scheduler, name))
                             .toList();
             if (!ignored.isEmpty()) {
                 lines.add(
@@ -113,30 +113,30 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
     }
 
     /**
-     * Whether an I/O scheduler heeds a setting: bfq all of them, mq-deadline the class alone (since
-     * Linux 5.14), others none. Shares are iocost's, too.
+     * Whether an I/O scheduler honors a setting: bfq honors all, mq-deadline only the class (since
+     * Linux 5.14), others none. iocost also honors weights.
      */
-    private static boolean heeds(String scheduler, String name) {
+    private static boolean honors(String scheduler, String name) {
         return scheduler.startsWith("bfq")
                 || (scheduler.startsWith("mq-deadline") && name.equals(PriorityArguments.IO_CLASS))
                 || (scheduler.endsWith("+iocost") && name.equals("IOWeight"));
     }
 
-    /** The state once these are set. */
+    /** Returns the state after these priorities are applied. */
     PriorityState with(PriorityArguments args) {
-        Map<String, String> then = new HashMap<>(answer);
-        then.put(
+        Map<String, String> updated = new HashMap<>(answer);
+        updated.put(
                 "installed",
                 Base64.getEncoder().encodeToString(args.dropIn().getBytes(StandardCharsets.UTF_8)));
         Map<String, String> wanted = args.settings();
-        then.put("nice", wanted.getOrDefault("Nice", said("nice")));
-        then.put("oom", wanted.getOrDefault("OOMScoreAdjust", said("oom")));
-        String[] io = said("io").split(": prio ", 2);
-        then.put(
+        updated.put("nice", wanted.getOrDefault("Nice", field("nice")));
+        updated.put("oom", wanted.getOrDefault("OOMScoreAdjust", field("oom")));
+        String[] io = field("io").split(": prio ", 2);
+        updated.put(
                 "io",
                 wanted.getOrDefault(PriorityArguments.IO_CLASS, io[0])
                         + ": prio "
                         + wanted.getOrDefault("IOSchedulingPriority", io.length > 1 ? io[1] : "0"));
-        return new PriorityState(then, disks);
+        return new PriorityState(updated, disks);
     }
 }

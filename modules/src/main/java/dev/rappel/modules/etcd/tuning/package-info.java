@@ -1,7 +1,6 @@
 /**
- * Measures a cluster's network and disks, finds the timers that fit them, and sets priorities on
- * hosts for their members (etcd.io/docs: tuning). Etcd's own options are set in the room {@code
- * host}.
+ * Measures a cluster's network and disks, recommends timers, and sets host priorities for members
+ * (etcd.io/docs: tuning). etcd's own options are set by the {@code host} package.
  */
 @NullMarked
 package dev.rappel.modules.etcd.tuning;

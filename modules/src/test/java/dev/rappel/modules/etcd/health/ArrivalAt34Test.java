@@ -24,8 +24,7 @@ final class ArrivalAt34Test {
     void right_after_the_first_start_the_cluster_itself_is_still_at_3_5() {
         assertThat(missing(Moment.FIRST_JUST_STARTED))
                 .isEqualTo(
-                        "h1, h2, h3: it says that the cluster is at 3.5.0;"
-                                + " h2, h3: it runs 3.5.33, not 3.4.45");
+                        "h1, h2, h3: it reports cluster version 3.5.0; h2, h3: it runs 3.5.33, not 3.4.45");
     }
 
     /** One member of three is enough for that, seconds after its start. */

@@ -37,8 +37,8 @@ final class LivingClusterTest {
 
         assertThat(verify.diff(state, before(10_000))).isInstanceOf(Change.None.class);
         assertThat(verify.message(state, before(10_000)).map(Module.Message::value))
-                .hasValueSatisfying(text ->
-                        assertThat(text.toString()).contains("9990 keys, and 10000 before"));
+                .hasValueSatisfying(
+                        text -> assertThat(text.toString()).contains("9990 keys, down from 10000"));
         assertThat(verify.message(state, before(9_990))).isEmpty();
     }
 
@@ -49,7 +49,7 @@ final class LivingClusterTest {
         data.holds(41);
         assertThatThrownBy(() -> data.holds(42))
                 .hasMessage(
-                        "writes are lost: the cluster: its data is at revision 41, and was at 42");
+                        "writes are lost: the cluster: its data is at revision 41, but was at 42");
     }
 
     @Test

@@ -135,7 +135,7 @@ final class PreflightChecksTest {
                 .hasSize(3)
                 .first()
                 .satisfies(f -> {
-                    assertThat(f.seen()).startsWith("etcd-events.service runs the same program");
+                    assertThat(f.seen()).startsWith("etcd-events.service runs the same binary");
                     assertThat(f.help()).contains("etcd_allow_shared: true");
                 });
     }
@@ -183,7 +183,7 @@ final class PreflightChecksTest {
         assertThat(to("3.7.3"))
                 .singleElement()
                 .satisfies(f -> {
-                    assertThat(f.seen()).contains("it ends on log entries that members of 3.5");
+                    assertThat(f.seen()).contains("crashes on log entries written by 3.5");
                     assertThat(f.help()).contains("3.7.4");
                 });
         back = true;
@@ -203,9 +203,9 @@ final class PreflightChecksTest {
                 });
         assertThat(ClusterProblem.seen(to("3.5.36")))
                 .as("another patch of 3.5")
-                .contains("a downgrade is enabled", "do not start again");
+                .contains("a downgrade is enabled", "cannot restart");
         pending = DowngradeStatus.UNKNOWN;
-        assertThat(ClusterProblem.seen(to("3.4.45"))).contains("cannot find out");
+        assertThat(ClusterProblem.seen(to("3.4.45"))).contains("cannot determine");
     }
 
     @Test
@@ -269,7 +269,7 @@ final class PreflightChecksTest {
         account = AuthStatus.ON;
         assertThat(ClusterProblem.seen(to("3.4.45"))).contains("authentication is on");
         account = AuthStatus.UNKNOWN;
-        assertThat(ClusterProblem.seen(to("3.4.45"))).contains("cannot find out");
+        assertThat(ClusterProblem.seen(to("3.4.45"))).contains("cannot determine");
         versions.replaceAll(_ -> "3.7.1");
         account = AuthStatus.ON;
         assertThat(to("3.6.14")).isEmpty();
@@ -309,14 +309,14 @@ final class PreflightChecksTest {
     void a_downgrade_to_another_version_is_finished_first() {
         versions.replaceAll(_ -> "3.6.14");
         downgrade = Optional.of(new MemberStatus.Downgrade(true, "3.5"));
-        assertThat(ClusterProblem.seen(to("3.7.1"))).contains("a downgrade to 3.5 is under way");
+        assertThat(ClusterProblem.seen(to("3.7.1"))).contains("a downgrade to 3.5 is in progress");
         assertThat(to("3.5.33")).isEmpty();
     }
 
     @Test
     void a_cluster_of_two_cannot_be_rolled_and_one_of_one_can() {
         size = 2;
-        assertThat(ClusterProblem.seen(to("3.6.14"))).contains("it has two members with a vote");
+        assertThat(ClusterProblem.seen(to("3.6.14"))).contains("it has two voters");
         size = 1;
         assertThat(to("3.6.14")).isEmpty();
     }
@@ -327,7 +327,7 @@ final class PreflightChecksTest {
         assertThat(PreflightChecks.outage(situation(), down)).isEmpty();
         size = 1;
         assertThat(PreflightChecks.outage(situation(), down))
-                .hasValue("wait while h1 restarts: no other member has a vote");
+                .hasValue("wait while h1 restarts: it is the only voter");
         assertThat(PreflightChecks.outage(situation(), arguments("3.7.1", Optional.empty(), false)))
                 .isEmpty();
     }
@@ -349,11 +349,11 @@ final class PreflightChecksTest {
                 .contains("3.5.31 is too old")
                 .contains("h3: it is a learner")
                 .contains("h1: etcd.service has Type=forking")
-                .contains("h1: it is a x86_64, and the release is for aarch64")
+                .contains("h1: its architecture is x86_64, but the release is for aarch64")
                 .contains("h1: only 1 MiB are free at /data")
                 .contains("h3: its clock is about 90 s ahead of the others");
         assertThat(told.lines().skip(1)).allMatch(line -> line.matches("\\d+\\. .*"));
-        assertThat(ProblemsText.help(found)).contains("let all hosts follow one time service");
+        assertThat(ProblemsText.help(found)).contains("synchronize the clocks");
     }
 
     @Test

@@ -45,8 +45,7 @@ final class BottleneckTextTest {
                 .isEqualTo("the network is slow: a round trip takes 200 ms");
         assertThat(verdict(0.001, 1, "0.128", 900))
                 .isEqualTo(
-                        "the disk of etcd1 is slow: 1 % of the writes to the log take more than 64 ms\n"
-                                + "longer timers do not cure a slow disk");
+                        "the disk of etcd1 is slow: 1 % of the writes to the log take more than 64 ms\nlonger timers do not fix a slow disk");
         assertThat(verdict(0.001, 1, "0.008", 900))
                 .isEqualTo(
                         "etcd1 is busy: it sends 450 heartbeats an hour late\n"
