@@ -112,7 +112,7 @@ final class ExpiredCertificateTest {
     }
 
     @Test
-    void what_has_run_out_and_what_soon_will_is_named() throws Exception {
+    void expired_and_expiring_certificates_are_listed() throws Exception {
         Map<String, String> environment =
                 Map.of(
                         "ETCD_PEER_CERT_FILE",
@@ -126,8 +126,8 @@ final class ExpiredCertificateTest {
                     .satisfiesExactly(
                             own ->
                                     assertThat(own)
-                                            .contains("member.pem ran out at", "CN=127.0.0.1"),
-                            authority -> assertThat(authority).contains("ca.pem runs out at"));
+                                            .contains("member.pem expired at", "CN=127.0.0.1"),
+                            authority -> assertThat(authority).contains("ca.pem expires at"));
             assertThat(
                             CertificateExpiryCheck.expiring(
                                     host, MemberAccess.OF_MEMBERS, Duration.ofHours(1)))
@@ -137,7 +137,7 @@ final class ExpiredCertificateTest {
     }
 
     @Test
-    void where_its_authority_is_given_the_greeting_tells() throws Exception {
+    void with_a_given_ca_the_handshake_reports_the_expiry() throws Exception {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("member", own.getPrivate(), new char[0], new X509Certificate[] {expired});
@@ -151,7 +151,8 @@ final class ExpiredCertificateTest {
                                 .createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> greet(member));
             assertThat(health(member.getLocalPort(), Optional.of(folder.resolve("ca.pem"))))
-                    .contains("the member's certificate has expired", "renew it");
+                    .contains(
+                            "the member's certificate has expired", "renew the member's cert-file");
         }
     }
 

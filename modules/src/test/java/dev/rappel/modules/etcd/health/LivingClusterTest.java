@@ -32,7 +32,7 @@ final class LivingClusterTest {
     private final VerifyModule verify = new VerifyModule();
 
     @Test
-    void fewer_keys_are_told_and_are_no_failure() {
+    void fewer_keys_are_reported_and_are_no_failure() {
         VerifyModule.State state = new VerifyModule.State(List.of(), 9_990);
 
         assertThat(verify.diff(state, before(10_000))).isInstanceOf(Change.None.class);
@@ -70,7 +70,7 @@ final class LivingClusterTest {
         assertThat(HealthModule.findings(state, health(true))).isEmpty();
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
                 .isEqualTo(
-                        "the cluster: it still serves, 2 of 3 voters are healthy;"
+                        "the cluster: still serving, 2 of 3 voters are healthy;"
                                 + " h1: etcd does not run on h1");
     }
 
@@ -111,9 +111,9 @@ final class LivingClusterTest {
 
         assertThat(HealthModule.findings(others, health(true))).isEmpty();
         List<ClusterProblem> found = HealthModule.findings(others, health(false));
-        assertThat(ClusterProblem.seen(found)).contains("it is on no host of this play");
+        assertThat(ClusterProblem.seen(found)).contains("not on any host of this play");
         assertThat(ClusterProblem.help(found))
-                .contains("lost for good: etcd-replace-member.yml -e etcd_remove=");
+                .contains("permanently lost: etcd-replace-member.yml -e etcd_remove=");
     }
 
     @Test
@@ -127,7 +127,7 @@ final class LivingClusterTest {
     }
 
     @Test
-    void an_alarm_hinders_only_those_who_do_not_come_to_cure_it() {
+    void an_alarm_blocks_only_those_who_do_not_come_to_cure_it() {
         ClusterState state = alarmed("NOSPACE");
         HealthArguments cure =
                 new HealthArguments(Duration.ZERO, false, true, false, MemberAccess.OF_MEMBERS);
@@ -140,7 +140,7 @@ final class LivingClusterTest {
     }
 
     @Test
-    void damaged_data_hinders_everyone_and_its_alarm_is_not_just_disarmed() {
+    void damaged_data_blocks_everyone_and_its_alarm_is_not_just_disarmed() {
         HealthArguments cure =
                 new HealthArguments(Duration.ZERO, true, true, false, MemberAccess.OF_MEMBERS);
 

@@ -37,7 +37,7 @@ final class LeaveModuleTest {
     }
 
     @Test
-    void one_of_two_may_leave_while_both_are_well_and_the_other_one_leads() {
+    void one_of_two_may_leave_while_both_are_healthy_and_the_other_one_leads() {
         ClusterState pair = LostMemberSearchTest.cluster(2, Set.of());
         assertThat(verdict(pair, "h2")).isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(verdict(pair, "h1"))

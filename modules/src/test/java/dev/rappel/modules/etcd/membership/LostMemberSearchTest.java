@@ -34,7 +34,7 @@ final class LostMemberSearchTest {
     }
 
     @Test
-    void several_are_removed_in_one_run_and_the_ones_that_are_gone_hinder_nothing() throws Failure {
+    void several_are_removed_in_one_run_and_the_ones_that_are_gone_block_nothing() throws Failure {
         assertThat(change(cluster(5, Set.of(2L, 3L)), "m2, m3, m9"))
                 .isInstanceOfSatisfying(
                         Change.Some.class,
@@ -90,7 +90,7 @@ final class LostMemberSearchTest {
     }
 
     @Test
-    void a_name_that_no_member_has_is_told() throws Failure {
+    void a_name_that_no_member_has_is_reported() throws Failure {
         RemovalArguments args = arguments("m7");
         LostMemberSearch none =
                 LostMemberSearch.in(

@@ -45,7 +45,7 @@ final class PreflightChecksTest {
     private List<MemberAlarm> alarms = List.of();
 
     @Test
-    void a_cluster_that_is_well_may_go_one_minor_down_or_up() {
+    void a_cluster_that_is_healthy_may_go_one_minor_down_or_up() {
         assertThat(to("3.6.14")).isEmpty();
         versions.replaceAll(_ -> "3.6.14");
         assertThat(to("3.7.4")).isEmpty();
@@ -54,7 +54,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void a_change_that_was_cut_off_may_go_on() {
+    void a_change_that_was_interrupted_may_resume() {
         versions.set(0, "3.6.14");
         downgrade = Optional.of(new MemberStatus.Downgrade(true, "3.6"));
         assertThat(to("3.6.14")).isEmpty();
@@ -65,7 +65,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void one_that_is_done_has_nothing_in_its_way_whatever_hindered_it_before() {
+    void one_that_is_done_has_nothing_in_its_way_whatever_blocked_it_before() {
         versions.replaceAll(_ -> "3.4.45");
         account = AuthStatus.ON;
         free = 0;
@@ -83,7 +83,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void members_of_several_minors_are_told_with_their_hosts() {
+    void members_of_several_minors_are_reported_with_their_hosts() {
         versions.set(1, "3.6.14");
         assertThat(ClusterProblem.seen(to("3.5.33")))
                 .contains("h1 3.7.1, h2 3.6.14", "more than one");
@@ -110,7 +110,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void a_program_of_a_package_is_replaced_only_where_the_package_stays_as_it_is() {
+    void a_binary_of_a_package_is_replaced_only_where_the_package_stays_as_it_is() {
         packaged = List.of(new PackagedProgram("/usr/bin/etcd", "etcd-server", false, "dpkg"));
         assertThat(to("3.6.14"))
                 .hasSize(3)
@@ -129,7 +129,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void a_program_that_another_member_runs_too_is_told_as_long_as_it_would_be_replaced() {
+    void a_binary_that_another_member_runs_too_is_reported_as_long_as_it_would_be_replaced() {
         others = List.of("etcd-events.service");
         assertThat(to("3.6.14"))
                 .hasSize(3)
@@ -141,7 +141,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void a_folder_that_nothing_can_be_put_into_is_told() {
+    void a_directory_that_nothing_can_be_put_into_is_reported() {
         fixed = Optional.of("/usr/bin");
         assertThat(ClusterProblem.seen(to("3.6.14"))).contains("cannot write to /usr/bin");
     }
@@ -178,7 +178,7 @@ final class PreflightChecksTest {
      * 3.5.
      */
     @Test
-    void upwards_a_new_program_must_read_the_log_that_is_there() {
+    void upwards_a_new_binary_must_read_the_log_that_is_there() {
         versions.replaceAll(_ -> "3.6.14");
         assertThat(to("3.7.3"))
                 .singleElement()
@@ -192,7 +192,7 @@ final class PreflightChecksTest {
 
     /** Its members of 3.5 end with the first one that runs 3.4, and tell nobody before. */
     @Test
-    void a_downgrade_that_is_enabled_on_3_5_is_called_off_first() {
+    void a_downgrade_that_is_enabled_on_3_5_is_cancelled_first() {
         versions.replaceAll(_ -> "3.5.33");
         pending = DowngradeStatus.ON;
         assertThat(to("3.4.45"))
@@ -209,7 +209,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void a_way_back_is_open_to_a_cluster_that_is_not_well_but_not_where_accounts_would_be_lost() {
+    void a_rollback_is_open_to_a_cluster_that_is_unhealthy_but_not_where_accounts_would_be_lost() {
         back = true;
         alarms = List.of(new MemberAlarm(2, "NOSPACE"));
         free = 0;
@@ -236,7 +236,7 @@ final class PreflightChecksTest {
 
     /** Its flags stand in a script, and no process shows them. */
     @Test
-    void a_member_that_is_down_does_not_block_the_way_back_with_options_that_nobody_sees() {
+    void a_member_that_is_down_does_not_block_the_rollback_with_options_that_nobody_sees() {
         back = true;
         versions.replaceAll(_ -> "3.6.14");
         PreflightContext up = situation();
@@ -276,7 +276,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void members_that_want_to_know_who_asks_are_one_finding() {
+    void members_that_require_authentication_are_one_finding() {
         account = AuthStatus.ON;
         List<MemberReport> silent =
                 List.of("h1", "h2", "h3").stream()
@@ -333,7 +333,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void everything_that_is_wrong_is_told_at_once_with_numbers() {
+    void everything_that_is_wrong_is_reported_at_once_with_numbers() {
         learner = true;
         flags = " --force-new-cluster --experimental-no-such-option=1";
         type = "forking";
@@ -373,7 +373,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void an_option_without_a_translation_is_refused_and_one_with_is_only_told() {
+    void an_option_without_a_translation_is_refused_and_one_with_is_only_reported() {
         versions.replaceAll(_ -> "3.6.14");
         flags = " --feature-gates=StopGRPCServiceOnDefrag=true";
         assertThat(to("3.5.33")).isEmpty();

@@ -64,7 +64,7 @@ final class QuorumProbeTest {
     }
 
     @Test
-    void a_cluster_that_wants_to_know_who_asks_serves_those_it_knows() throws Exception {
+    void a_cluster_that_requires_authentication_counts_as_serving() throws Exception {
         member.refusal = Status.INVALID_ARGUMENT.withDescription("etcdserver: user name is empty");
         assertThat(verdict()).isInstanceOf(GuardVerdict.Denied.class);
         member.refusal = Status.PERMISSION_DENIED.withDescription("etcdserver: permission denied");

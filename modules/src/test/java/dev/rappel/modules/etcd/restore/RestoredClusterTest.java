@@ -34,7 +34,7 @@ final class RestoredClusterTest {
     }
 
     @Test
-    void a_run_that_was_cut_off_goes_on_with_its_cluster() {
+    void a_run_that_was_interrupted_resumes_with_its_cluster() {
         assertThat(later(false, a.prepared(first), b, c)).isEqualTo(first);
         assertThat(later(false, a.restored(first), b.prepared(first), c)).isEqualTo(first);
         assertThat(later(false, started(a), b.restored(first), c.restored(first))).isEqualTo(first);
@@ -108,7 +108,7 @@ final class RestoredClusterTest {
 
     /** As one that a timer took before the downgrade, with nothing beside it. */
     @Test
-    void data_of_a_newer_etcd_is_told_without_a_text_beside_it() {
+    void data_of_a_newer_etcd_is_reported_without_a_text_beside_it() {
         for (int minor = 5; minor <= 7; minor++) {
             SnapshotSummary plain =
                     snapshot(Optional.empty(), Optional.of(new MinorVersion(3, minor)));
