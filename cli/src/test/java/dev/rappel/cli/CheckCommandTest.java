@@ -175,7 +175,7 @@ final class CheckCommandTest {
         assertThat(alone.code()).isEqualTo(65);
         assertThat(alone.err())
                 .containsOnlyOnce("error[R0209]")
-                .contains("hosts.ini:6:1", "the same holds for 2 more hosts")
+                .contains("hosts.ini:6:1", "also affects 2 more hosts")
                 .containsOnlyOnce("error[R0225]")
                 .endsWith("\n2 errors in 1 file\n");
         String web =
@@ -201,7 +201,7 @@ final class CheckCommandTest {
         assertThat(answer.code()).isEqualTo(65);
         assertThat(answer.err()).contains("error[R0201]").doesNotContain("selects no host");
         assertThat(rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "").err())
-                .contains("error[R0201]: an inventory without a name");
+                .contains("error[R0201]: empty inventory path");
     }
 
     @Test
@@ -214,7 +214,7 @@ final class CheckCommandTest {
     void without_an_inventory_names_that_are_not_known_may_be_its_own() {
         Answer without = rappel("check", CASES.resolve("not-on-every-host.yml").toString());
         assertThat(without.code()).isEqualTo(65);
-        assertThat(without.err()).contains("warning[R0336]", "give it with `-i INVENTORY`");
+        assertThat(without.err()).contains("warning[R0336]", "`-i INVENTORY`");
         assertThat(check(CASES.resolve("unknown-variable.yml")).err()).doesNotContain("R0336");
     }
 

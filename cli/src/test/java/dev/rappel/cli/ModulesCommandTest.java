@@ -64,6 +64,6 @@ final class ModulesCommandTest {
     void text_keeps_to_the_width_and_hangs_under_its_name() {
         String page = page(Modules.installed().find("copy").orElseThrow());
         assertThat(page.lines().filter(l -> !l.startsWith("    ") && l.length() > 80)).isEmpty();
-        assertThat(page).startsWith("copy\n").contains("  dest  a text; required\n");
+        assertThat(page).startsWith("copy\n").contains("  dest  a string; required\n");
     }
 }

@@ -49,7 +49,7 @@ final class PackageIT {
 
     private static LocalCommand command(String... words) {
         return LocalCommand.of(
-                        Stream.concat(Stream.of(rappel.toString()), Stream.of(arguments)).toList())
+                        Stream.concat(Stream.of(rappel.toString()), Stream.of(words)).toList())
                 .within(Duration.ofMinutes(10));
     }
 

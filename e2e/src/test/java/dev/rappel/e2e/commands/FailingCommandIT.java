@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command that fails: what is shown of it, and what becomes of what was done before it. */
+/** A command that fails: how it is reported, and how earlier changes are rolled back. */
 @LabTest
 @Tag("commands")
 final class FailingCommandIT {
@@ -63,15 +63,14 @@ final class FailingCommandIT {
     }
 
     @Test
-    void its_command_its_status_and_its_last_lines_are_shown_once_and_what_came_before_is_put_back()
-            throws Exception {
+    void a_failure_shows_command_status_and_last_lines_once_and_rolls_back() throws Exception {
         LocalCommand.Result result = run(FAILS);
         String run = result.out().substring(result.out().indexOf("\nrun "));
 
         assertThat(result.status()).as(result.out()).isEqualTo(8);
         assertThat(run)
                 .contains("✗ host1  Fill")
-                .contains("ended with status 7")
+                .contains("exited with status 7")
                 .contains("echo disk is full >&2; exit 7")
                 .contains("| line 60\n", "| disk is full\n")
                 .doesNotContain("line 10\n", "\tat ");
@@ -85,38 +84,37 @@ final class FailingCommandIT {
     }
 
     @Test
-    void the_first_thing_of_all_failing_there_is_nothing_to_put_back() throws Exception {
+    void a_failing_first_task_leaves_nothing_to_roll_back() throws Exception {
         LocalCommand.Result result =
                 run("- {hosts: host1, tasks: [{name: Only, command: /bin/false}]}\n");
 
         assertThat(result.status()).as(result.out()).isEqualTo(3);
-        assertThat(result.out()).contains("`/bin/false` ended with status 1");
+        assertThat(result.out()).contains("`/bin/false` exited with status 1");
     }
 
     @Test
-    void a_program_that_is_not_there_is_said_to_be_missing() throws Exception {
+    void a_missing_command_is_reported_as_not_found() throws Exception {
         LocalCommand.Result result =
                 run("- {hosts: host1, tasks: [{name: Only, command: no-such-program -x}]}\n");
 
         assertThat(result.status()).as(result.out()).isEqualTo(3);
         assertThat(result.out())
-                .contains("`no-such-program -x` ended with status 127")
-                .contains("no such program on the host");
+                .contains("`no-such-program -x` exited with status 127")
+                .contains("not found on the host");
     }
 
     @Test
-    void a_question_that_fails_after_a_change_puts_the_change_back() throws Exception {
+    void a_failing_read_only_command_rolls_back_earlier_changes() throws Exception {
         LocalCommand.Result result =
                 run(FAILS.replace("command:\n", "command:\n        read_only: true\n"));
 
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(8);
-        assertThat(result.out()).contains("ended with status 7: disk is full");
+        assertThat(result.out()).contains("exited with status 7: disk is full");
         assertThat(site.on("host1", "ls /srv")).isEmpty();
     }
 
     @Test
-    void an_earlier_command_that_did_something_unknown_leaves_the_host_to_a_person()
-            throws Exception {
+    void an_earlier_irreversible_command_requires_manual_action() throws Exception {
         LocalCommand.Result result =
                 run(
                         FAILS.replace(
@@ -126,8 +124,8 @@ final class FailingCommandIT {
         assertThat(result.status()).as(result.out()).isEqualTo(9);
         assertThat(result.out())
                 .contains("✗ host1  NEEDS ATTENTION")
-                .contains("\"Earlier\": what a command did is not known");
-        // What has a way back went back all the same.
+                .contains("\"Earlier\": the effects of a command are unknown");
+        // The reversible changes were still rolled back.
         assertThat(site.on("host1", "ls /srv").lines().toList()).isEqualTo(List.of("earlier"));
     }
 

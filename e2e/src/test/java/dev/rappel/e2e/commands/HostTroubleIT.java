@@ -90,7 +90,7 @@ final class HostTroubleIT {
         return text.split(java.util.regex.Pattern.quote(part), -1).length - 1;
     }
 
-    /** A key pair of nobody's. */
+    /** A key pair that no host knows. */
     private static Path otherKey() throws Exception {
         Path key = folder.resolve("otherkey");
         if (!Files.exists(key)) {
@@ -122,7 +122,7 @@ final class HostTroubleIT {
     }
 
     @Test
-    void a_host_key_that_changed_is_shown_with_both_fingerprints_and_the_command_that_mends_it()
+    void a_host_key_that_changed_is_shown_with_both_fingerprints_and_the_command_that_fixes_it()
             throws Exception {
         String address = site.host("host2").address();
         String other = Files.readString(Path.of(otherKey() + ".pub")).strip();
@@ -143,12 +143,12 @@ final class HostTroubleIT {
                 .contains("cannot connect to host2 (ops@" + address + ":22)")
                 .contains("its host key has changed")
                 .contains("ssh-keygen -R " + address + " -f " + known)
-                .contains("rappel: 1 of 3 hosts cannot be worked on; nothing was changed")
+                .contains("rappel: 1 of 3 hosts unreachable; nothing was changed")
                 .doesNotContain("NASTY", "\tat ", "Exception");
-        assertThat(line(result.err(), "shown: ")).contains("SHA256:");
+        assertThat(line(result.err(), "received: ")).contains("SHA256:");
         assertThat(line(result.err(), "expected: "))
                 .contains(fingerprint(Path.of(otherKey() + ".pub")));
-        assertThat(line(result.err(), "shown: "))
+        assertThat(line(result.err(), "received: "))
                 .contains(
                         site.on("host2", "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub")
                                 .split(" ", -1)[1]);
@@ -163,7 +163,7 @@ final class HostTroubleIT {
     }
 
     @Test
-    void host_keys_that_nobody_knows_stand_together_each_with_its_fingerprint() throws Exception {
+    void unknown_host_keys_are_reported_together_with_their_fingerprints() throws Exception {
         String first = site.host("host1").address();
         StringBuilder lines = new StringBuilder();
         for (String line : Files.readString(site.knownHosts()).lines().toList()) {
@@ -177,13 +177,13 @@ final class HostTroubleIT {
         assertThat(result.err())
                 .contains("2 hosts: host2 host3")
                 .contains("ssh-keyscan -t ed25519 " + site.host("host3").address())
-                .contains("rappel: 2 of 3 hosts cannot be worked on; nothing was changed");
-        assertThat(count(result.err(), "its host key is not known")).isEqualTo(2);
+                .contains("rappel: 2 of 3 hosts unreachable; nothing was changed");
+        assertThat(count(result.err(), "its host key is unknown")).isEqualTo(2);
         nothingWasTouched();
     }
 
     @Test
-    void a_user_whom_no_host_lets_in_is_said_once_for_all_hosts() throws Exception {
+    void a_denied_login_is_reported_once_for_all_hosts() throws Exception {
         LocalCommand.Result result = touch("-e", "ansible_user=nobody2");
 
         assertThat(result.status()).isEqualTo(7);
@@ -191,13 +191,13 @@ final class HostTroubleIT {
                 .contains("3 hosts: host1 host2 host3")
                 .contains("nobody2@" + site.host("host3").address() + ":22")
                 .contains("help: ssh-copy-id -i ");
-        assertThat(count(result.err(), "user nobody2 is refused with")).isEqualTo(1);
+        assertThat(count(result.err(), "user nobody2 was denied with")).isEqualTo(1);
         assertThat(result.err().lines().count()).isLessThan(10);
         nothingWasTouched();
     }
 
     @Test
-    void a_key_that_no_host_takes_is_named() throws Exception {
+    void a_rejected_key_is_named() throws Exception {
         Path key = otherKey();
         site.write(
                 "ssh_config",
@@ -208,8 +208,8 @@ final class HostTroubleIT {
         LocalCommand.Result result = touch();
 
         assertThat(result.status()).isEqualTo(7);
-        assertThat(result.err()).contains("user ops is refused with " + key);
-        assertThat(count(result.err(), "is refused with")).isEqualTo(1);
+        assertThat(result.err()).contains("user ops was denied with " + key);
+        assertThat(count(result.err(), "was denied with")).isEqualTo(1);
         nothingWasTouched();
     }
 
@@ -225,8 +225,8 @@ final class HostTroubleIT {
         assertThat(result.status()).isEqualTo(7);
         assertThat(result.err())
                 .contains("cannot connect to host3 (ops@" + site.host("host3").address() + ":2299)")
-                .contains("connection refused: nothing listens on port 2299 there")
-                .contains("rappel: 1 of 3 hosts cannot be worked on; nothing was changed");
+                .contains("connection refused: nothing is listening on port 2299")
+                .contains("rappel: 1 of 3 hosts unreachable; nothing was changed");
         nothingWasTouched();
     }
 
@@ -243,13 +243,13 @@ final class HostTroubleIT {
 
         assertThat(result.status()).as(result.err()).isZero();
         assertThat(result.err())
-                .contains("rappel: 1 of 3 hosts cannot be worked on; going on without");
+                .contains("rappel: 1 of 3 hosts unreachable; continuing with the rest");
         assertThat(site.on("host2", "ls /srv")).contains("mark");
         assertThat(site.on("host3", "ls /srv")).isEmpty();
     }
 
     @Test
-    void a_host_that_hangs_is_given_up_on_and_nothing_is_begun_on_the_others() throws Exception {
+    void a_hung_host_times_out_and_the_others_are_untouched() throws Exception {
         LabHost hung = site.host("host2");
         HostFaults.inject(hung, new HostFault.Pause());
         LocalCommand.Result result;
@@ -262,13 +262,12 @@ final class HostTroubleIT {
         assertThat(result.status()).isEqualTo(7);
         assertThat(result.err())
                 .contains("cannot connect to host2 (ops@" + hung.address() + ":22)")
-                .contains("the port is open, but nothing was sent within 10 s");
+                .contains("the port is open, but no SSH banner arrived within 10 s");
         nothingWasTouched();
     }
 
     @Test
-    void sudo_that_wants_a_password_is_said_once_for_all_hosts_and_never_asked_for()
-            throws Exception {
+    void a_missing_sudo_password_is_reported_once_and_never_prompted_for() throws Exception {
         for (String host : new String[] {"host1", "host2", "host3"}) {
             site.on(
                     host,
@@ -282,10 +281,10 @@ final class HostTroubleIT {
         assertThat(none.status()).as(none.err()).isEqualTo(7);
         assertThat(none.err())
                 .contains("3 hosts: host1 host2 host3")
-                .contains("host2: sudo does not let ops act as root")
-                .contains("-K or the variable ansible_become_password")
-                .contains("rappel: 3 of 3 hosts cannot be worked on; nothing was changed");
-        assertThat(count(none.err(), "sudo asks for a password and none was given")).isEqualTo(1);
+                .contains("host2: sudo does not allow ops to run as root")
+                .contains("-K or ansible_become_password")
+                .contains("rappel: 3 of 3 hosts unreachable; nothing was changed");
+        assertThat(count(none.err(), "sudo requires a password, but none was given")).isEqualTo(1);
         assertThat(wrong.status()).as(wrong.err()).isEqualTo(7);
         assertThat(wrong.err()).contains("sudo rejected the password").doesNotContain("falsch99");
         nothingWasTouched();
@@ -303,15 +302,13 @@ final class HostTroubleIT {
 
         assertThat(result.status()).as(result.err()).isEqualTo(7);
         assertThat(result.err())
-                .contains("host2: sudo does not let ops act as root")
-                .contains("rappel: 1 of 3 hosts cannot be worked on; nothing was changed");
+                .contains("host2: sudo does not allow ops to run as root")
+                .contains("rappel: 1 of 3 hosts unreachable; nothing was changed");
         nothingWasTouched();
     }
 
     @Test
-    void
-            a_connection_that_dies_in_the_middle_of_a_task_has_that_host_put_back_and_leaves_the_others_alone()
-                    throws Exception {
+    void a_connection_lost_during_a_task_rolls_back_only_that_host() throws Exception {
         Path output = folder.resolve("long.txt");
         Process run = site.started(output, "run", "--yes", "long.yml", "-i", "hosts.yml");
         while (site.on("host1", "pgrep -x sleep").isBlank()) {
@@ -325,7 +322,8 @@ final class HostTroubleIT {
         assertThat(run.exitValue()).as(shown).isEqualTo(8);
         assertThat(shown)
                 .contains("lost the connection to host1 during \"Long work\"")
-                .contains("the interrupted command was stopped there: Long work may be half done")
+                .contains(
+                        "the interrupted command was stopped there: Long work may be partially applied")
                 .contains("✓ host1  rolled back")
                 .contains("< host1  rolled back")
                 .contains("- host2  untouched")
@@ -368,14 +366,14 @@ final class HostTroubleIT {
                 .contains("✗ host1  unreachable")
                 .contains("- host2  untouched")
                 .contains("cannot connect to host1 (ops@" + host.address() + ":22)")
-                .contains("once host1 answers again, check these changes")
+                .contains("once host1 is reachable again, check these changes")
                 .contains("\"A mark\": /srv/mark")
                 .contains(
-                        "\"Long work\": sleep  runs sleep 60 (perhaps done in part, perhaps still running)");
+                        "\"Long work\": sleep  runs sleep 60 (may be partially applied or still running)");
         assertThat(site.on("host2", "ls /srv") + site.on("host3", "ls /srv")).isEmpty();
     }
 
-    /** Counts who connects, and hangs up. */
+    /** Counts incoming connections and closes them. */
     private static final class Recorder implements AutoCloseable {
         private final ServerSocket socket;
         private final AtomicInteger seen = new AtomicInteger();
@@ -402,7 +400,7 @@ final class HostTroubleIT {
     }
 
     @Test
-    void what_files_alone_can_tell_is_told_before_the_first_connection() throws Exception {
+    void playbook_errors_are_reported_before_the_first_connection() throws Exception {
         site.write(
                 "wrong.yml",
                 """
@@ -440,7 +438,7 @@ final class HostTroubleIT {
                     .contains("wrong.yml:14:", "`flie`", "`file`")
                     .doesNotContain("\tat ");
 
-            // The recorder does see those that come.
+            // Verify that the recorder does count connections.
             LocalCommand.Result right =
                     site.rappel("run", "--yes", "touch.yml", "-i", "recorded.yml").run();
             assertThat(right.status()).as(right.err()).isEqualTo(7);

@@ -41,7 +41,7 @@ final class LabCommandIT {
         shown = up.out();
     }
 
-    /** A load and another client go on meanwhile: the one is ended, the other one is named. */
+    /** Removing the lab stops a running load and reports any other connected client. */
     @AfterAll
     static void down() throws Exception {
         Process load =
@@ -64,12 +64,11 @@ final class LabCommandIT {
         }
         assertThat(load.isAlive()).isFalse();
         assertThat(down.out())
-                .startsWith("lab " + LAB + " is gone (3 hosts)\njava (process " + self + ") was")
+                .startsWith("lab " + LAB + " removed (3 hosts)\njava (process " + self + ") was")
                 .endsWith("kill " + self + "\n")
                 .hasLineCount(2);
         assertThat(leftOf(LAB)).isEmpty();
-        assertThat(run("lab", "down", "--name", LAB).out())
-                .isEqualTo("there was no lab named " + LAB + "\n");
+        assertThat(run("lab", "down", "--name", LAB).out()).isEqualTo("no lab named " + LAB + "\n");
     }
 
     @Test
@@ -140,7 +139,7 @@ final class LabCommandIT {
         LocalCommand.Result second = run("lab", "up", "--name", LAB);
 
         assertThat(second.status()).isEqualTo(4);
-        assertThat(second.err()).contains("rappel: there is a lab named it-command already");
+        assertThat(second.err()).contains("rappel: a lab named it-command already exists");
         assertThat(run("lab", "ssh", "--name", LAB, "etcd1", "sudo systemctl is-active etcd").out())
                 .isEqualTo("active\n");
     }
@@ -183,15 +182,15 @@ final class LabCommandIT {
     }
 
     @Test
-    void an_unknown_fault_is_a_usage_error_that_lists_those_there_are() throws Exception {
+    void an_unknown_fault_is_a_usage_error_that_lists_the_valid_ones() throws Exception {
         LocalCommand.Result result = run("lab", "fault", "--name", LAB, "etcd3", "explode");
 
         assertThat(result.status()).isEqualTo(64);
-        assertThat(result.err()).contains("there is no fault 'explode'").contains("cut-peers");
+        assertThat(result.err()).contains("unknown fault 'explode'").contains("cut-peers");
     }
 
     @Test
-    void load_is_not_begun_where_no_member_answers() throws Exception {
+    void load_does_not_start_if_no_member_responds() throws Exception {
         List<String> hosts = List.of("etcd1", "etcd2", "etcd3");
         for (String host : hosts) {
             run("lab", "ssh", "--name", LAB, host, "sudo systemctl stop etcd");
@@ -209,7 +208,7 @@ final class LabCommandIT {
                 run("lab", "ssh", "--name", LAB, host, "sudo systemctl start --no-block etcd");
             }
             for (String host : hosts) {
-                // Waits for what was begun.
+                // Waits for the queued start to finish.
                 run("lab", "ssh", "--name", LAB, host, "sudo systemctl start etcd");
             }
         }
@@ -224,7 +223,7 @@ final class LabCommandIT {
     }
 
     @Test
-    void wrong_words_are_one_clear_error_and_make_nothing() throws Exception {
+    void invalid_arguments_are_usage_errors_and_create_nothing() throws Exception {
         LocalCommand.Result members = run("lab", "up", "--name", "it-wrong", "--members", "0");
         LocalCommand.Result version = run("lab", "up", "--name", "it-wrong", "--etcd", "3.7");
         LocalCommand.Result config = run("lab", "up", "--name", "it-wrong", "--config", "ini");
@@ -232,14 +231,14 @@ final class LabCommandIT {
 
         assertThat(List.of(members, version, config, name))
                 .allMatch(result -> result.status() == 64);
-        assertThat(members.err()).contains("a cluster of 0 members cannot be made");
+        assertThat(members.err()).contains("cannot create a cluster of 0 members");
         assertThat(version.err()).contains("3.7").contains("3.7.1");
         assertThat(config.err()).contains("'ini'").contains("wrapper");
         assertThat(leftOf("it-wrong")).isEmpty();
     }
 
     @Test
-    void an_interrupted_up_leaves_nothing_half_made() throws Exception {
+    void an_interrupted_up_leaves_nothing_behind() throws Exception {
         Process up =
                 new ProcessBuilder(Launcher.commandLine("lab", "up", "--name", "it-interrupted"))
                         .redirectErrorStream(true)
@@ -257,7 +256,7 @@ final class LabCommandIT {
         assertThat(leftOf("it-interrupted")).isEmpty();
     }
 
-    /** Containers, networks and folders of a lab. */
+    /** Containers, networks and directories of a lab. */
     private static List<String> leftOf(String lab) throws Exception {
         String filter = "label=dev.rappel.lab=" + lab;
         String docker =

@@ -78,8 +78,7 @@ final class LockIT {
     }
 
     @Test
-    void the_second_run_is_told_who_has_the_host_and_since_when_and_touches_nothing()
-            throws Exception {
+    void a_second_run_reports_the_lock_holder_and_touches_nothing() throws Exception {
         Process first = longRun(folder.resolve("first.txt"));
         String holder = site.lastRun().getFileName().toString();
         try {
@@ -91,7 +90,8 @@ final class LockIT {
                     .contains("run " + holder + ", process " + first.pid())
                     .containsPattern("since 20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC")
                     .contains(
-                            "wait for it to end", "ops@" + site.host("host1").address() + " kill ")
+                            "wait for it to finish",
+                            "ops@" + site.host("host1").address() + " kill ")
                     .contains("- host2  untouched");
             assertThat(site.on("host1", "ls /srv")).isEqualTo("mark\n");
             assertThat(site.on("host2", "ls /srv")).isEmpty();
@@ -129,7 +129,7 @@ final class LockIT {
 
     /** The host does not hear of the end, and would wait for a minute or two. */
     @Test
-    void the_lock_of_a_run_that_ended_while_the_network_was_away_is_taken_over() throws Exception {
+    void the_lock_of_a_run_that_ended_while_the_network_was_down_is_taken_over() throws Exception {
         Process first = longRun(folder.resolve("away.txt"));
         HostFault away = new HostFault.CutOff();
         HostFaults.inject(site.host("host1"), away);
@@ -146,8 +146,7 @@ final class LockIT {
     }
 
     @Test
-    void what_a_run_that_was_killed_had_left_is_told_and_done_by_the_one_that_resumes_it()
-            throws Exception {
+    void a_killed_run_is_reported_by_status_and_completed_by_resume() throws Exception {
         site.write(
                 "steps.yml",
                 """
@@ -185,7 +184,7 @@ final class LockIT {
         assertThat(resumed.out()).contains("2 changed, 1 unchanged");
         assertThat(site.on("host1", "cat /srv/last")).isEqualTo("said\n");
 
-        assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "before it:");
+        assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "earlier runs:");
         LocalCommand.Result late = site.rappel("resume", "-y").run();
         assertThat(late.err()).contains("there is no run to resume");
         assertThat(late.status()).isEqualTo(4);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The shipped example, over three real hosts: a new version of a small service, one host at a time,
- * the leader last. What it shows is kept in files; {@code RAPPEL_GOLDEN=write} writes them anew.
+ * the leader last. What it shows is kept in files; {@code RAPPEL_GOLDEN=write} regenerates them.
  */
 @LabTest
 @Tag("commands")
@@ -268,11 +268,11 @@ final class RollServiceIT {
                 .contains("journalctl -u hello.service", "run it again")
                 .doesNotContain("\tat ");
 
-        // Mended, the same command goes on: one host has nothing left to do.
+        // After the fix, the same command continues: one host has nothing left to do.
         inventory("");
-        LocalCommand.Result mended = run("2.0.0");
-        assertThat(mended.status()).as(mended.out()).isZero();
-        assertThat(mended.out()).contains("✓ host1  done   8 unchanged");
+        LocalCommand.Result fixed = run("2.0.0");
+        assertThat(fixed.status()).as(fixed.out()).isZero();
+        assertThat(fixed.out()).contains("✓ host1  done   8 unchanged");
         assertThat(versions()).containsExactly("2.0.0", "2.0.0", "2.0.0");
     }
 

@@ -142,7 +142,7 @@ final class SecretsIT {
         assertThat(results.getLast().status()).as(results.getLast().out()).isEqualTo(9);
         assertThat(results.getLast().out()).contains("\"run_ended\"", "•••");
         results.add(site.rappel("run", "--yes", "-v", "fails.yml", "-i", "hosts.yml").run());
-        assertThat(results.getLast().out()).contains("ended with status 3", "| •••");
+        assertThat(results.getLast().out()).contains("exited with status 3", "| •••");
 
         results.forEach(r -> hidden(r.words().toString(), r.out() + r.err()));
         nothingIsLeftBehind();
@@ -150,7 +150,7 @@ final class SecretsIT {
 
     /** The second is cut where it is shown, in the middle of the secret. */
     @Test
-    void what_stands_in_the_way_of_a_run_shows_none() throws Exception {
+    void a_blocked_run_shows_no_secret() throws Exception {
         site.write(
                 "blocked.yml",
                 """

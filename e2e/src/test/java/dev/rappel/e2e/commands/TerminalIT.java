@@ -83,8 +83,7 @@ final class TerminalIT {
     }
 
     @Test
-    void whoever_does_not_say_yes_is_asked_for_nothing_more_and_nothing_is_touched()
-            throws Exception {
+    void a_plan_that_is_not_approved_touches_nothing() throws Exception {
         for (String answer : new String[] {"no\r", "\r", CTRL_D}) {
             Site.Person person = run("short.yml");
             person.sees("Run it? [y/N]").types(answer);
@@ -95,7 +94,7 @@ final class TerminalIT {
     }
 
     @Test
-    void a_question_gives_way_to_ctrl_c() throws Exception {
+    void ctrl_c_cancels_a_prompt() throws Exception {
         Site.Person person = run("short.yml");
         person.sees("Run it? [y/N]").types(CTRL_C);
         assertThat(person.end()).isEqualTo(130);
@@ -106,8 +105,8 @@ final class TerminalIT {
     @Test
     void a_password_is_not_shown_while_it_is_typed() throws Exception {
         Site.Person person = run("short.yml", "-k", "-K");
-        person.sees("password to log in with:").types("geheim7x\r");
-        person.sees("sudo's password on the hosts (empty: the same):").types("\r");
+        person.sees("SSH password:").types("geheim7x\r");
+        person.sees("sudo password (default: the SSH password):").types("\r");
         person.sees("Run it? [y/N]").types("no\r");
         assertThat(person.end()).isEqualTo(4);
         assertThat(person.screen()).doesNotContain("geheim7x");
@@ -117,10 +116,10 @@ final class TerminalIT {
     void between_batches_no_ends_the_run_with_the_rest_untouched() throws Exception {
         Site.Person person = run("short.yml");
         person.sees("Run it? [y/N]").types("yes\r");
-        person.sees("Go on with host2? [y/N]").types("no\r");
+        person.sees("Continue with host2? [y/N]").types("no\r");
         assertThat(person.end()).isEqualTo(130);
         assertThat(person.screen())
-                .contains("stopped before host2, as answered")
+                .contains("stopped before host2 at your request")
                 .contains("✓ host1  done")
                 .contains("- host2  untouched");
         assertThat(files("host1")).isEqualTo("mark mark2");
@@ -128,7 +127,7 @@ final class TerminalIT {
     }
 
     @Test
-    void ctrl_c_lets_what_is_under_way_end_and_begins_nothing_more() throws Exception {
+    void ctrl_c_finishes_the_current_step_and_starts_no_other() throws Exception {
         Site.Person person = run("long.yml", "--yes");
         person.sees("▸ host1  Long work");
         underWay();
@@ -139,12 +138,12 @@ final class TerminalIT {
                 .contains("✓ host1  Long work")
                 .contains("~ host1  started, not finished   2 changed")
                 .contains("- host2  untouched")
-                .contains("half done: host1");
+                .contains("partially changed: host1");
         assertThat(files("host1")).isEqualTo("mark");
     }
 
     @Test
-    void a_second_ctrl_c_ends_it_at_once_and_says_what_is_half_done() throws Exception {
+    void a_second_ctrl_c_aborts_and_lists_the_unfinished_changes() throws Exception {
         site.write("longer.yml", LONG.replace("sleep 5", "sleep 60"));
         Site.Person person = run("longer.yml", "--yes");
         person.sees("▸ host1  Long work");
@@ -153,14 +152,14 @@ final class TerminalIT {
         person.sees("stopping: finishing the current step").types(CTRL_C);
         assertThat(person.end()).as(person.screen()).isEqualTo(9);
         assertThat(person.screen())
-                .contains("rappel: stopped at once")
+                .contains("rappel: aborted")
                 .contains("host1  \"Long work\": sleep  runs sleep 60")
                 .doesNotContain("host1  \"A mark\"")
                 .doesNotContain("host2  \"");
     }
 
     @Test
-    void a_terminal_that_can_only_print_gets_lines() throws Exception {
+    void a_dumb_terminal_gets_plain_lines() throws Exception {
         LocalCommand.Result dumb =
                 site.atTerminal("run", "--yes", "touch.yml", "-i", "hosts.yml")
                         .with("TERM", "dumb")
@@ -170,12 +169,11 @@ final class TerminalIT {
     }
 
     @Test
-    void what_nobody_could_be_shown_is_no_success_but_a_reader_may_have_read_enough()
-            throws Exception {
+    void a_write_error_on_standard_output_fails_but_a_closed_pipe_does_not() throws Exception {
         String plan = "plan --no-save touch.yml -i hosts.yml";
         LocalCommand.Result full = site.shell(plan, ">/dev/full");
         assertThat(full.status()).isEqualTo(1);
-        assertThat(full.err()).contains("standard output could not be written: No space left");
+        assertThat(full.err()).contains("cannot write to standard output: No space left");
 
         LocalCommand.Result enough = site.shell(plan, "| head -n 1");
         assertThat(enough.status()).isZero();

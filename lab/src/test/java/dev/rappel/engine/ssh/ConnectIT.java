@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connections to hosts with a real sshd, and what is said when there is none to be had. */
+/** Connections to hosts with a real sshd, and the errors when connecting fails. */
 @LabTest
 @Tag("ssh")
 final class ConnectIT {
@@ -73,14 +73,14 @@ final class ConnectIT {
         LabHosts.down(docker, CACHE, LAB, ProgressListener.SILENT);
     }
 
-    /** As the lab's configuration has it, after more words. */
+    /** A target that uses the lab's ssh configuration and extra arguments. */
     private static SshTarget target(String host, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("-F", hosts.folder().sshConfig().toString()));
         return SshTarget.of(host, host).withArguments(all);
     }
 
-    private static SshConnector wires() {
+    private static SshConnector connector() {
         return new SshConnector(KeyPassphraseSource.NONE);
     }
 
@@ -92,8 +92,8 @@ final class ConnectIT {
     }
 
     private static Failure failure(SshTarget target) {
-        try (SshConnector wires = wires()) {
-            wires.connect(target, LIMIT).close();
+        try (SshConnector connector = connector()) {
+            connector.connect(target, LIMIT).close();
             throw new AssertionError("connected to " + target.name());
         } catch (Failure e) {
             assertThat(e.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
@@ -106,14 +106,14 @@ final class ConnectIT {
 
     @Test
     void a_host_of_the_configuration_is_logged_in_to() throws Exception {
-        try (SshConnector wires = wires();
-                SshConnection connection = wires.connect(target("plain"), LIMIT);
-                SshConnection other = wires.connect(target("port"), LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection connection = connector.connect(target("plain"), LIMIT);
+                SshConnection other = connector.connect(target("port"), LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
             assertThat(connection.user()).isEqualTo("ops");
             assertThat(connection.isAlive()).isTrue();
             assertThat(run(other, "cat /etc/hostname")).isEqualTo("port\n");
-            wires.connect(target("plain"), LIMIT).close();
+            connector.connect(target("plain"), LIMIT).close();
             assertThat(connection.isAlive()).isTrue();
         }
     }
@@ -139,7 +139,7 @@ final class ConnectIT {
                                         + "-o MACs="
                                         + name));
         int port = 2300;
-        try (SshConnector wires = wires()) {
+        try (SshConnector connector = connector()) {
             for (String options : wanted) {
                 hosts.host("plain").script("/usr/sbin/sshd -p " + ++port + " " + options).expect();
                 SshTarget target =
@@ -151,7 +151,7 @@ final class ConnectIT {
                                 "UserKnownHostsFile=" + folder.resolve("known"),
                                 "-o",
                                 "StrictHostKeyChecking=accept-new");
-                try (SshConnection connection = wires.connect(target, LIMIT)) {
+                try (SshConnection connection = connector.connect(target, LIMIT)) {
                     assertThat(run(connection, "id -un")).as(options).isEqualTo("ops\n");
                 }
             }
@@ -160,9 +160,9 @@ final class ConnectIT {
 
     @Test
     void hosts_behind_a_jump_host_share_one_connection_to_it() throws Exception {
-        try (SshConnector wires = wires();
-                SshConnection one = wires.connect(target("inner"), LIMIT);
-                SshConnection two = wires.connect(target("inner"), LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection one = connector.connect(target("inner"), LIMIT);
+                SshConnection two = connector.connect(target("inner"), LIMIT)) {
             assertThat(run(one, "cat /etc/hostname")).isEqualTo("inner\n");
             assertThat(run(two, "cat /etc/hostname")).isEqualTo("inner\n");
             assertThat(
@@ -181,8 +181,9 @@ final class ConnectIT {
                         + hosts.folder().sshConfig()
                         + " "
                         + LabHosts.JUMP;
-        try (SshConnector wires = wires();
-                SshConnection connection = wires.connect(target("inner", "-o", command), LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection connection =
+                        connector.connect(target("inner", "-o", command), LIMIT)) {
             assertThat(run(connection, "cat /etc/hostname")).isEqualTo("inner\n");
         }
     }
@@ -215,7 +216,7 @@ final class ConnectIT {
                 SshTarget.of("inner", "inner").withArguments(List.of("-F", config.toString()));
 
         Failure refused = failure(inner);
-        assertThat(refused.why()).contains("wants a second login method");
+        assertThat(refused.why()).contains("requires a second authentication method");
         assertThat(refused.help()).contains("ControlMaster");
 
         Path person = Files.writeString(folder.resolve("person"), "#!/bin/sh\necho open sesame\n");
@@ -225,9 +226,9 @@ final class ConnectIT {
                 .with("SSH_ASKPASS", person.toString())
                 .with("SSH_ASKPASS_REQUIRE", "force")
                 .expect();
-        try (SshConnector wires = wires();
-                SshConnection one = wires.connect(inner, LIMIT);
-                SshConnection two = wires.connect(inner, LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection one = connector.connect(inner, LIMIT);
+                SshConnection two = connector.connect(inner, LIMIT)) {
             assertThat(run(one, "cat /etc/hostname")).isEqualTo("inner\n");
             assertThat(run(two, "cat /etc/hostname")).isEqualTo("inner\n");
         } finally {
@@ -239,7 +240,7 @@ final class ConnectIT {
      * Machines of FreeIPA have both for all hosts; here the jump host's key is known by them only.
      */
     @Test
-    void commands_of_the_configuration_lead_to_a_host_and_tell_its_key() throws Exception {
+    void proxy_command_and_known_hosts_command_are_used() throws Exception {
         Path config = folder.resolve("config");
         Path used = folder.resolve("used");
         Files.writeString(
@@ -256,9 +257,9 @@ final class ConnectIT {
         SshTarget plain =
                 SshTarget.of("plain", "plain").withArguments(List.of("-F", config.toString()));
         SshTarget inner = SshTarget.of("inner", "inner").withArguments(plain.arguments());
-        try (SshConnector wires = wires();
-                SshConnection direct = wires.connect(plain, LIMIT);
-                SshConnection through = wires.connect(inner, LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection direct = connector.connect(plain, LIMIT);
+                SshConnection through = connector.connect(inner, LIMIT)) {
             assertThat(run(direct, "cat /etc/hostname")).isEqualTo("plain\n");
             assertThat(run(through, "cat /etc/hostname")).isEqualTo("inner\n");
         }
@@ -297,15 +298,15 @@ final class ConnectIT {
         for (Path file : List.of(plainList, list)) {
             assertThat(failure(target("plain", "-o", "RevokedHostKeys=" + file)).why())
                     .contains("is revoked by " + file);
-            wires().connect(target("port", "-o", "RevokedHostKeys=" + file), LIMIT).close();
+            connector().connect(target("port", "-o", "RevokedHostKeys=" + file), LIMIT).close();
         }
         assertThat(failure(target("port", "-o", "RevokedHostKeys=" + folder)).why())
-                .contains("no key can be trusted");
+                .contains("no host key can be trusted");
     }
 
     /** Hardened hosts allow few tries and few algorithms. */
     @Test
-    void a_host_gets_only_what_it_takes() throws Exception {
+    void limits_on_attempts_and_algorithms_are_respected() throws Exception {
         LabHost plain = hosts.host("plain");
         plain.exec("echo 'ops:open sesame' | chpasswd");
         plain.script("/usr/sbin/sshd -p 2501 -o MaxAuthTries=2 -o PasswordAuthentication=yes")
@@ -325,9 +326,10 @@ final class ConnectIT {
         }
         Path right = keyPair("ed25519", "");
         authorize(right);
-        try (SshConnector wires = wires()) {
+        try (SshConnector connector = connector()) {
             // The fourth key, over the second connection.
-            wires.connect(
+            connector
+                    .connect(
                             at(
                                     2501,
                                     known,
@@ -341,8 +343,8 @@ final class ConnectIT {
                                     right.toString()),
                             LIMIT)
                     .close();
-            wires.connect(withWord(at(2502, known, keys)), LIMIT).close();
-            wires.connect(at(2503, known, "-i", right.toString()), LIMIT).close();
+            connector.connect(withWord(at(2502, known, keys)), LIMIT).close();
+            connector.connect(at(2503, known, "-i", right.toString()), LIMIT).close();
         }
         Failure many = failure(at(2501, known, keys));
         assertThat(many.why()).contains("the host allows no more attempts: 1 key");
@@ -408,11 +410,11 @@ final class ConnectIT {
         String file = "UserKnownHostsFile=" + known;
 
         assertThat(failure(target("plain", "-o", file)).why())
-                .contains("not known")
+                .contains("its host key is unknown")
                 .contains(known.toString());
-        try (SshConnector wires = wires();
+        try (SshConnector connector = connector();
                 SshConnection connection =
-                        wires.connect(
+                        connector.connect(
                                 target(
                                         "plain",
                                         "-o",
@@ -423,8 +425,8 @@ final class ConnectIT {
             assertThat(connection.isAlive()).isTrue();
         }
         assertThat(Files.readString(known)).startsWith(hosts.host("plain").address() + " ssh-");
-        try (SshConnector wires = wires();
-                SshConnection connection = wires.connect(target("plain", "-o", file), LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection connection = connector.connect(target("plain", "-o", file), LIMIT)) {
             assertThat(connection.isAlive()).isTrue();
         }
     }
@@ -450,9 +452,9 @@ final class ConnectIT {
             String key =
                     hosts.host("plain").exec("cat /etc/ssh/ssh_host_" + type + "_key.pub").out();
             Files.writeString(known, hosts.host("plain").address() + " " + key);
-            try (SshConnector wires = wires();
+            try (SshConnector connector = connector();
                     SshConnection connection =
-                            wires.connect(
+                            connector.connect(
                                     target("plain", "-o", "UserKnownHostsFile=" + known), LIMIT)) {
                 assertThat(run(connection, "id -un")).isEqualTo("ops\n");
             }
@@ -487,14 +489,14 @@ final class ConnectIT {
             Path key = keyPair(kind.type, "", kind.more.toArray(String[]::new));
             authorize(key);
             Files.delete(Path.of(key + ".pub"));
-            try (SshConnector wires = wires();
-                    SshConnection connection = wires.connect(withKey(key), LIMIT)) {
+            try (SshConnector connector = connector();
+                    SshConnection connection = connector.connect(withKey(key), LIMIT)) {
                 assertThat(run(connection, "id -un")).as(kind.type).isEqualTo("ops\n");
             }
         }
     }
 
-    /** An authority signs the keys of hosts and users, so that nobody lists them one by one. */
+    /** A CA signs the host and user keys, so they need not be listed individually. */
     @ParameterizedTest
     @ValueSource(strings = {"ed25519", "ecdsa", "rsa"})
     void certificates_let_both_sides_know_each_other(String type) throws Exception {
@@ -522,20 +524,20 @@ final class ConnectIT {
         Path known = folder.resolve("known");
         Files.writeString(known, "@cert-authority * " + publicKey(authority) + "\n");
         SshTarget target = withKey(key, known, "-p", String.valueOf(port));
-        try (SshConnector wires = wires();
-                SshConnection connection = wires.connect(target, LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection connection = connector.connect(target, LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
         }
         SshTarget alias =
                 withKey(key, known, "-p", String.valueOf(port), "-o", "HostKeyAlias=elsewhere");
         assertThat(failure(alias).why())
-                .contains("its certificate is not accepted")
+                .contains("its certificate was rejected")
                 .contains("elsewhere");
         certify(authority, key, "-n", "ops", "-V", "20200101:20210101");
-        assertThat(failure(target).why()).contains("it was valid until 20");
-        assertThat(failure(target).help()).contains("signed again");
+        assertThat(failure(target).why()).contains("it expired at 20");
+        assertThat(failure(target).help()).contains("sign the key again");
         Files.delete(Path.of(key + "-cert.pub"));
-        assertThat(failure(target).why()).contains("refused");
+        assertThat(failure(target).why()).contains("was denied");
     }
 
     private static void certify(Path authority, Path key, String... whom) throws Exception {
@@ -557,9 +559,9 @@ final class ConnectIT {
                     asked.add(again);
                     return Optional.of((again ? "correct horse" : "wrong").toCharArray());
                 };
-        try (SshConnector wires = new SshConnector(passphrases);
-                SshConnection one = wires.connect(withKey(key), LIMIT);
-                SshConnection two = wires.connect(withKey(key), LIMIT)) {
+        try (SshConnector connector = new SshConnector(passphrases);
+                SshConnection one = connector.connect(withKey(key), LIMIT);
+                SshConnection two = connector.connect(withKey(key), LIMIT)) {
             assertThat(two.isAlive() && one.isAlive()).isTrue();
         }
         assertThat(asked).containsExactly(false, true);
@@ -598,8 +600,8 @@ final class ConnectIT {
                                             "UserKnownHostsFile=" + hosts.folder().knownHosts(),
                                             "-o",
                                             "IdentityAgent=" + socket));
-            try (SshConnector wires = wires();
-                    SshConnection connection = wires.connect(only, LIMIT)) {
+            try (SshConnector connector = connector();
+                    SshConnection connection = connector.connect(only, LIMIT)) {
                 assertThat(run(connection, "id -un")).isEqualTo("ops\n");
             }
         } finally {
@@ -639,8 +641,8 @@ final class ConnectIT {
                         "echo 'ops:open sesame' | chpasswd; printf 'PasswordAuthentication yes\\n' >"
                                 + " /etc/ssh/sshd_config.d/00-password.conf; systemctl restart ssh");
         hosts.host("port").sshReady(LIMIT);
-        try (SshConnector wires = wires();
-                SshConnection connection = wires.connect(withPassword("open sesame"), LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection connection = connector.connect(withPassword("open sesame"), LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
         }
         Failure f = failure(withPassword("knock knock"));
@@ -669,10 +671,9 @@ final class ConnectIT {
     }
 
     @Test
-    void a_port_that_says_nothing_or_something_else_is_not_waited_for_longer_than_allowed()
-            throws Exception {
+    void a_silent_or_non_ssh_port_fails_within_the_timeout() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            assertThat(failure(local(silent)).why()).contains("nothing was sent within 1 s");
+            assertThat(failure(local(silent)).why()).contains("no SSH banner arrived within 1 s");
         }
         try (ServerSocket web = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> answer(web, "HTTP/1.1 400 Bad Request\r\n\r\n"));
@@ -712,13 +713,13 @@ final class ConnectIT {
     void a_jump_host_that_goes_silent_is_named_and_not_the_host_behind_it() throws Exception {
         SshTarget inner = target("inner", "-o", "ConnectTimeout=2");
         LabHost jump = hosts.host(LabHosts.JUMP);
-        try (SshConnector wires = wires();
-                SshConnection there = wires.connect(inner, LIMIT)) {
+        try (SshConnector connector = connector();
+                SshConnection there = connector.connect(inner, LIMIT)) {
             assertThat(there.silent()).isEmpty();
             HostFaults.inject(jump, new HostFault.Pause());
-            assertThatThrownBy(() -> wires.connect(inner, LIMIT))
+            assertThatThrownBy(() -> connector.connect(inner, LIMIT))
                     .hasMessageStartingWith(
-                            "cannot reach inner: its jump host jump does not answer any more");
+                            "cannot reach inner: its jump host jump stopped responding");
             assertThat(there.silent().orElseThrow().target().name()).isEqualTo("jump");
         } finally {
             HostFaults.undo(jump, new HostFault.Pause());
@@ -726,7 +727,7 @@ final class ConnectIT {
     }
 
     @Test
-    void a_broken_configuration_is_said_with_what_ssh_says() throws Exception {
+    void an_invalid_configuration_is_reported_with_the_error_from_ssh() throws Exception {
         Path config = folder.resolve("config");
         Files.writeString(config, "Host *\n  NoSuchSetting yes\n");
 
@@ -740,7 +741,7 @@ final class ConnectIT {
     }
 
     @Test
-    void without_an_ssh_client_the_words_that_are_given_still_count() throws Exception {
+    void explicit_settings_apply_without_an_ssh_client() throws Exception {
         SshConfigQuery reader =
                 new SshConfigQuery(
                         new LocalUserAndHost("eva", folder, Map.of()), folder.resolve("etc"));
@@ -759,9 +760,9 @@ final class ConnectIT {
     @Test
     void waiting_for_a_connection_ends_when_the_thread_is_interrupted() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                SshConnector wires = wires()) {
+                SshConnector connector = connector()) {
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> wires.connect(local(silent), LIMIT))
+            assertThatThrownBy(() -> connector.connect(local(silent), LIMIT))
                     .isInstanceOf(InterruptedException.class);
         }
     }

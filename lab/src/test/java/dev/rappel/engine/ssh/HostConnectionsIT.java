@@ -174,7 +174,7 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void scripts_that_only_look_go_out_together_and_answer_one_after_the_other() throws Exception {
+    void read_only_scripts_are_pipelined_and_return_in_order() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         List<ScriptResult> replies = new ArrayList<>();
         host.look(
@@ -191,7 +191,7 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void of_scripts_that_went_out_together_one_that_hangs_ends_those_behind_it() throws Exception {
+    void a_hung_script_cancels_the_rest_of_the_pipeline() throws Exception {
         HostAccess host = links.to("plain", RunAs.LOGIN);
         List<ScriptResult> replies = new ArrayList<>();
         Script hangs = Script.of("sleep 1234", Duration.ofMillis(500));
@@ -200,7 +200,7 @@ final class HostConnectionsIT {
                         host.look(
                                 List.of(script("echo 1"), hangs, script("touch /tmp/after")),
                                 replies::add));
-        assertThat(failure.getMessage()).contains("did not end within 0.5 s", "sleep 1234");
+        assertThat(failure.getMessage()).contains("did not finish within 0.5 s", "sleep 1234");
         assertThat(replies).containsExactly(new ScriptResult(0, "1\n", ""));
         assertThat(host.run(script("pgrep -f 'sleep 1234'; ls /tmp/after")).out()).isEmpty();
     }
@@ -261,7 +261,8 @@ final class HostConnectionsIT {
                         Duration.ofMillis(800));
         Failure failure = failure(() -> host.run(late));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
-        assertThat(failure.what()).isEqualTo("a script on " + name + " did not end within 0.8 s");
+        assertThat(failure.what())
+                .isEqualTo("a script on " + name + " did not finish within 0.8 s");
         assertThat(failure.evidence()).containsExactly("before");
         assertThat(host.run(script("pgrep -f '^sleep 471[12]'")).out()).isEmpty();
     }
@@ -436,7 +437,7 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void what_a_host_did_not_take_of_a_file_is_not_taken_for_commands() throws Exception {
+    void the_rest_of_a_failed_upload_is_not_run_as_commands() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         String commands = "touch /opt/obeyed\n".repeat(500_000);
         for (int i = 0; i < 2; i++) { // what took one file takes the next
@@ -470,7 +471,8 @@ final class HostConnectionsIT {
                 .containsExactly(0, 0xff, '\n', 0x80, 'x');
         host.run(script("rm /opt/bytes"));
         assertThat(host.read("/opt/bytes", 100)).isEmpty();
-        assertThat(failure(() -> host.read("/etc/passwd", 10)).why()).contains("larger than");
+        assertThat(failure(() -> host.read("/etc/passwd", 10)).why())
+                .contains("exceeds the limit of 10 bytes");
         assertThat(failure(() -> links.to("plain", RunAs.LOGIN).read("/etc/shadow", 1000)).why())
                 .contains("Permission denied");
     }
@@ -583,8 +585,7 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void what_a_run_that_is_gone_left_at_work_is_ended_by_the_next_one_and_nothing_else()
-            throws Exception {
+    void the_next_run_kills_only_the_orphaned_scripts_of_a_dead_run() throws Exception {
         links.lock("plain", "a run that will be killed");
         for (RunAs rights : List.of(RunAs.LOGIN, ROOT, RunAs.of("daemon"))) {
             // On purpose: the script was done, and this stays.
@@ -619,14 +620,15 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void what_cannot_be_ended_keeps_the_next_run_out_and_is_named() throws Exception {
+    void an_orphan_that_cannot_be_killed_blocks_the_next_run_and_is_named() throws Exception {
         begin(links, "asks", ROOT, "4820");
         links.close();
         try (HostConnections next = open(Optional.empty())) {
             take(next, "asks");
             Failure failure = failure(() -> next.clear("asks"));
             assertThat(failure.kind()).isEqualTo(Failure.Kind.LOCKED);
-            assertThat(failure.why()).contains("sleep (process ", "runs as root, and eva may not");
+            assertThat(failure.why())
+                    .contains("sleep (process ", "runs as root, and eva is not permitted");
             assertThat(isAtWork("asks", "4820")).isTrue();
             String command = failure.help().substring(failure.help().indexOf("kill -KILL"));
             hosts.host("asks").exec(command);
@@ -635,8 +637,7 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void a_host_that_lets_nobody_in_any_more_is_noticed_beside_a_connection_that_goes_on()
-            throws Exception {
+    void denied_logins_are_detected_while_an_open_connection_still_works() throws Exception {
         LabHost host = hosts.host("chatty");
         HostAccess open = links.to("chatty", RunAs.LOGIN);
         links.logIn("chatty");
@@ -652,26 +653,26 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void a_host_that_hangs_holds_nobody_up_for_longer_than_there_is_time() throws Exception {
+    void connecting_to_a_hung_host_respects_the_timeout() throws Exception {
         LabHost host = hosts.host("chatty");
         HostFaults.inject(host, new HostFault.Pause());
         try {
             // ssh's own time for it, which would count else, is 10 s.
             Failure away = failure(() -> links.to("chatty", RunAs.LOGIN, Duration.ofSeconds(2)));
             assertThat(away.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-            assertThat(away.why()).contains("nothing was sent within 2 s");
+            assertThat(away.why()).contains("no SSH banner arrived within 2 s");
         } finally {
             HostFaults.undo(host, new HostFault.Pause());
         }
     }
 
     @Test
-    void who_has_no_shell_can_be_asked_for_by_hand_on_the_same_way() throws Exception {
+    void a_user_without_a_shell_gets_an_ssh_command_to_try() throws Exception {
         LabHost host = hosts.host("chatty");
         host.exec("usermod -s /usr/sbin/nologin ops");
         try (HostConnections fresh = open(Optional.empty())) {
             Failure none = failure(() -> fresh.to("chatty", RunAs.LOGIN));
-            assertThat(none.what()).isEqualTo("chatty does not give ops a shell");
+            assertThat(none.what()).isEqualTo("cannot open a shell on chatty as ops");
             assertThat(none.help()).contains("ssh -F ").endsWith(" /bin/sh -c id");
         } finally {
             host.exec("usermod -s /bin/bash ops");
@@ -684,13 +685,13 @@ final class HostConnectionsIT {
                 HostConnections wrong = open(Optional.of("nope"))) {
             Failure asked = failure(() -> none.to("asks", ROOT));
             assertThat(asked.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-            assertThat(asked.what()).isEqualTo("asks: sudo does not let eva act as root");
-            assertThat(asked.why()).isEqualTo("sudo asks for a password and none was given");
+            assertThat(asked.what()).isEqualTo("asks: sudo does not allow eva to run as root");
+            assertThat(asked.why()).isEqualTo("sudo requires a password, but none was given");
             assertThat(asked.help()).contains("-K").contains("ansible_become_password");
             assertThat(failure(() -> wrong.to("asks", ROOT)).why())
                     .isEqualTo("sudo rejected the password");
             Failure nobody = failure(() -> none.to("plain", RunAs.of("nobodyhere")));
-            assertThat(nobody.why()).isEqualTo("there is no user nobodyhere there");
+            assertThat(nobody.why()).isEqualTo("user nobodyhere does not exist on the host");
             assertThat(nobody.help()).contains("become_user");
         }
     }
@@ -714,7 +715,7 @@ final class HostConnectionsIT {
                 assertThat(access.run(script(uses)))
                         .isEqualTo(new ScriptResult(1, "here\n755\n/etc/hostname\n", ""));
                 Script late = Script.of("sleep 4714 & sleep 4715", Duration.ofMillis(1500));
-                assertThat(failure(() -> access.run(late)).why()).startsWith("it was stopped");
+                assertThat(failure(() -> access.run(late)).why()).startsWith("it was killed");
                 assertThat(host.exec("pgrep -fx 'sleep 471[45]'").out()).isEmpty();
             }
             assertThat(links.to("chatty", RunAs.LOGIN).run(script("module")).out())
@@ -732,7 +733,7 @@ final class HostConnectionsIT {
     }
 
     @Test
-    void two_names_of_one_machine_are_told_by_the_first_one(@TempDir Path early) throws Exception {
+    void two_names_of_one_machine_resolve_to_the_first(@TempDir Path early) throws Exception {
         LabHost plain = hosts.host("plain");
         SshTarget again =
                 new SshTarget(

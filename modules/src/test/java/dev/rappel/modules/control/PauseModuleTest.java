@@ -38,6 +38,6 @@ final class PauseModuleTest {
     void one_without_a_time_cannot_be_answered() {
         assertThatThrownBy(() -> Rounds.run(host, new PauseModule(), question(Optional.empty())))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("nobody can be asked");
+                .hasMessageContaining("cannot prompt");
     }
 }

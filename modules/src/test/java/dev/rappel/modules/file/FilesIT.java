@@ -209,7 +209,7 @@ class FilesIT {
     }
 
     @Test
-    void what_a_user_may_not_see_is_refused_with_a_way_out() {
+    void what_a_user_may_not_see_is_refused_with_a_remedy() {
         ModuleCall<CopyArguments> call = content("/root/x", "a", Optional.empty(), "0600");
         assertThatThrownBy(() -> Rounds.diff(user, copy, call))
                 .isInstanceOfSatisfying(
@@ -390,7 +390,7 @@ class FilesIT {
         assertThat(Rounds.diff(root, copy, hosts))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).startsWith("is mounted at /etc/hosts"));
+                        b -> assertThat(b.why()).contains("is mounted at /etc/hosts"));
     }
 
     @Test

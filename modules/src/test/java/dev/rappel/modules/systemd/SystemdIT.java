@@ -394,8 +394,9 @@ class SystemdIT {
     }
 
     @Test
-    void a_program_that_crashes_at_the_start_fails_with_its_last_words_and_the_old_one_comes_back()
-            throws Exception {
+    void
+            a_program_that_crashes_at_the_start_fails_with_its_last_log_lines_and_the_old_one_comes_back()
+                    throws Exception {
         install("crash", PROGRAM, "Environment=WORD=good");
         run(started("crash"));
         out("rm /run/crash.word");
@@ -519,7 +520,7 @@ class SystemdIT {
     }
 
     @Test
-    void without_roots_rights_it_is_said_that_they_are_needed() throws Exception {
+    void missing_root_privileges_are_reported() throws Exception {
         install("rights", PROGRAM, "");
         var call = ModuleCall.of(started("rights"));
         var start = (Change.Some<UnitState>) Rounds.diff(user, module, call);
@@ -698,7 +699,7 @@ class SystemdIT {
     }
 
     @Test
-    void a_mended_service_does_not_wait_for_its_next_try() throws Exception {
+    void a_fixed_service_does_not_wait_for_its_next_restart() throws Exception {
         install("mended", "#!/bin/sh\nexit 3\n", "RestartSec=25");
         out("systemctl start mended; sleep 0.5; systemctl show --value -p SubState mended");
         host.putText(PROGRAM, program("mended"), "755", "root:root");
