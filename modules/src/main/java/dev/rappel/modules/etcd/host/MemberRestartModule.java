@@ -16,6 +16,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
@@ -347,7 +348,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
      */
     private static void serves(HostAccess host, Act act, MemberRestartArguments args, Watch watch)
             throws Failure, InterruptedException {
-        long end = System.nanoTime() + PlannedMemberStart.of(act).time().toNanos();
+        Countdown countdown = new Countdown(PlannedMemberStart.of(act).time());
         while (true) {
             try (EtcdClient rpc = MemberConnector.open(host, args.access())) {
                 if (rpc.status().learner()) {
@@ -361,7 +362,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                     throw away;
                 }
                 watch.look();
-                if (System.nanoTime() - end > 0) {
+                if (countdown.isOver()) {
                     throw away;
                 }
             }

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -49,22 +50,19 @@ public record RestartGuard(
     }
 
     public GuardVerdict ask(HostAccess host, Look look) throws Failure, InterruptedException {
-        long begin = System.nanoTime();
+        Countdown countdown = new Countdown(patience);
         while (true) {
             ClusterState state = look.now();
             GuardVerdict verdict = QuorumGuard.judge(state, host.name());
-            Duration gone = Duration.ofNanos(System.nanoTime() - begin);
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
                 return hindrance(state, host.name()).orElse(verdict);
             } else if (QuorumGuard.isToHandOver(state, host.name())) {
                 return hindrance(state, host.name()).orElseGet(() -> handingOver(denied));
             } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
-                    || gone.compareTo(patience) > 0) {
+                    || countdown.isOver()) {
                 return verdict;
             }
-            host.reportProgress(
-                    "waiting (%d/%ds): %s"
-                            .formatted(gone.toSeconds(), patience.toSeconds(), denied.why()));
+            host.reportProgress("waiting " + countdown + ": " + denied.why());
             host.pause(AGAIN);
         }
     }
