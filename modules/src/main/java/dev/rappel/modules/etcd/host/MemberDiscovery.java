@@ -101,7 +101,53 @@ public final class MemberDiscovery {
         return new Answer(reply.out(), digests).member(fullName(unit));
     }
 
-    /** The answer's lines, sorted by what they tell. */
+    /**
+     * Parses the output of {@code discover.sh} and {@code pod.sh}. Each line is a keyword followed by
+     * space-separated fields; only the last field may contain spaces. Times are seconds since the
+     * epoch, {@code -} means none, and keywords marked {@code +} may repeat.
+     *
+     * <pre>
+     * user UID, arch NAME       the script's user; uname -m
+     * node NAME, machine ID     uname -n; /etc/machine-id
+     * clock TIME                the host's clock
+     * system STATE              systemctl is-system-running, unless the unit is active
+     * show+ KEY=VALUE           a property of the unit or static pod
+     * pid PID, owner UID:GID    the etcd process, if one is running
+     * exe PATH, cwd PATH        its binary and working directory
+     * exe_sha SHA256, exe_version VERSION
+     * age TICKS                 time since it started, in hundredths of a second
+     * cmdline+ ARGUMENT         its command line
+     * environ+ NAME=VALUE       its ETCD_* and GO* variables
+     * dropped TIME              when a drop-in may have been deleted
+     * common+ NAME=VALUE        such variables in systemctl show-environment
+     * text+ ROLE MODE,USER:GROUP,MTIME,CTIME BASE64 PATH
+     *                           ROLE is unit, env, config or manifest; or trusted or
+     *                           script, for which BASE64 is empty
+     * link+ CTIME TARGET NAME   a symlink or relative name for one of these files
+     * program+ NAME SHA256 VERSION KEPT_VERSION,... PATH
+     *                           an installed binary
+     * turn+ NAME LINK TARGET    the symlink that selects that binary's version
+     * staged+ VERSION NAME SHA256
+     *                           a staged binary
+     * sum+ KEY SHA256 VERSION   an entry for the ProgramVersionCache
+     * home DIR                  etcd's real directory, unless etcd is a symlink
+     * fixed DIR                 etcd's directory, if it is not writable
+     * barred DIR                the staging directory, if it is mounted noexec
+     * missing_etcdutl PATH      where to install etcdutl, if the host has none
+     * other+ UNIT|process PID   another user of the etcd binary
+     * down+ UNIT RELATION       an active unit that stops with the member
+     * elsewhere+ LINE           etcd outside the unit; see OtherEtcdInstances
+     * went+ FROM TO             the minor versions of a configuration translation
+     * past+ FROM SHA256 =BASE64|- PATH
+     *                           a translated file: new digest, previous content
+     * data+ SNAPSHOT MTIME DB_BYTES open|- PATH
+     *                           a data directory and its newest raft snapshot
+     * free+ KIB DIR             free space in a data directory
+     * room+ KIB DIR             free space in the install or staging directory
+     * </pre>
+     *
+     * <p>For a static pod, the image name replaces the SHA-256 and the path of a binary.
+     */
     private static final class Answer {
         private final Map<String, String> said = new HashMap<>();
         private final List<FoundText> texts = new ArrayList<>();
