@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the quorum of every etcd cluster that has a member on an interrupted host. */
+/** Protects the quorum of every etcd cluster that has a member on a disrupted host. */
 public final class EtcdGuard implements ServiceGuard {
     @Override
     public String service() {
@@ -43,11 +43,11 @@ public final class EtcdGuard implements ServiceGuard {
         return affected;
     }
 
-    /** Also covers members that are down: they would start empty just the same. */
+    /** Also checks stopped members, which would start with an empty data directory too. */
     private static void requireDataAfterReboot(
             HostAccess host, HostMembers onHost, GuardSettings settings)
             throws Failure, InterruptedException {
-        // Outside a task, hosts are only being ordered; etcd.reboot checks with its own argument.
+        // Without a task the guard is only ordering hosts. etcd.reboot runs this check itself.
         if (settings.taskArguments(host.name())
                 .filter(arguments -> !(arguments instanceof MemberRebootArguments))
                 .isEmpty()) {

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The variables that the guard reads: the same that the etcd modules take their defaults from. */
+/** The variables that the guard reads. The etcd modules take their defaults from the same ones. */
 record EtcdGuardSettings(
         @DefaultFromVariable("etcd_quorum_timeout") @DefaultValue("20s") Duration quorumTimeout,
         @DefaultFromVariable("etcd_start_deadline") @DefaultValue("3m") Duration startDeadline) {
 
-    /** Read alone, so that a mistake in another variable blocks nothing on a host without etcd. */
+    /** Read separately, so that another invalid variable cannot block a host without etcd. */
     record ConfiguredUnit(
             @DefaultFromVariable(MemberAccess.UNIT_VARIABLE) @DefaultValue("etcd") String unit) {}
 
@@ -35,14 +35,14 @@ record EtcdGuardSettings(
     }
 
     /**
-     * Returns how to reach the members of the cluster of {@code member}. A member in another unit
-     * than the configured one is expected in that unit on its peers too.
+     * Returns the connection settings for the cluster of {@code member}. If the member does not run
+     * in the configured unit, its peers are assumed to use the same unit name as the member.
      *
-     * @param alone whether it is the host's only member, to which {@code etcd_endpoint} then
+     * @param onlyMember whether it is the host's only member, in which case {@code etcd_endpoint}
      *     applies
      */
     static MemberAccessByHost connections(
-            GuardSettings settings, HostAccess host, HostMembers.Member member, boolean alone)
+            GuardSettings settings, HostAccess host, HostMembers.Member member, boolean onlyMember)
             throws Failure {
         MemberAccess own = access(settings, host.name());
         boolean configured = HostMembers.isSameUnit(own.unit(), member.unit());
@@ -61,7 +61,7 @@ record EtcdGuardSettings(
                                     ? access
                                     : new MemberAccess(
                                             HostMembers.withoutSuffix(member.unit()),
-                                            access.endpoint().filter(_ -> alone),
+                                            access.endpoint().filter(_ -> onlyMember),
                                             access.cacert(),
                                             access.cert(),
                                             access.key(),

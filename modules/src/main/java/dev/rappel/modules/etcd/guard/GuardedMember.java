@@ -38,10 +38,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * An etcd member that is about to be interrupted.
  *
- * @param status what it reported beforehand; empty if it did not answer
- * @param refusal why it refuses our reads although it answers; it then refuses a transfer too
- * @param cluster the id of its cluster; empty if no member of it could be queried
- * @param crashes watches its unit while it starts; empty if no unit runs it
+ * @param status its status before the interruption; empty if it did not respond
+ * @param refusal why it rejects reads although it responds; it then rejects a leadership transfer
+ *     too
+ * @param cluster the cluster ID; empty if no member could be queried
+ * @param crashes detects a crash loop during startup; empty if it is not run by systemd
  * @param peers the peer connections that worked right before the interruption
  */
 record GuardedMember(
@@ -59,7 +60,7 @@ record GuardedMember(
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MAX_STATE_AGE = Duration.ofMillis(500);
 
-    /** The reasons that show a member not to serve, as opposed to refusing us. */
+    /** The errors that prove a member is not serving, as opposed to rejecting this client. */
     private static final Set<MemberReason> NOT_SERVING =
             EnumSet.of(
                     MemberReason.TIMEOUT, MemberReason.NO_LEADER, MemberReason.CONNECTION_REFUSED);
@@ -119,7 +120,9 @@ record GuardedMember(
         }
     }
 
-    /** With authentication on, a client certificate may list the members and do nothing else. */
+    /**
+     * With authentication enabled, a client certificate may be allowed only to list the members.
+     */
     private static Optional<String> refusal(HostAccess host, MemberAccessByHost connections)
             throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
@@ -132,7 +135,7 @@ record GuardedMember(
         }
     }
 
-    /** Why a member did not list its cluster. */
+    /** Why a member did not return the member list. */
     private record Problem(MemberReason reason, String text) {
         static Problem of(ClusterState state, HostAccess host) {
             Optional<Problem> silent =
@@ -155,8 +158,8 @@ record GuardedMember(
                                                             .orElse(
                                                                     new Problem(
                                                                             MemberReason.LEARNER,
-                                                                            "a learner lists no members"))))
-                    .orElse(new Problem(MemberReason.UNKNOWN, "it does not answer"));
+                                                                            "a learner cannot list the members"))))
+                    .orElse(new Problem(MemberReason.UNKNOWN, "it does not respond"));
         }
     }
 
@@ -282,9 +285,7 @@ record GuardedMember(
         return verdict;
     }
 
-    /**
-     * The peers, if all that did not answer are running but have no client port that we can reach.
-     */
+    /** Returns the peers if every unresponsive one is running but has no reachable client port. */
     private static Optional<PeerCensus> runningOutOfReach(HostAccess host, ClusterState state)
             throws InterruptedException {
         if (host.partitionHosts().size() >= state.listed().size()
@@ -358,13 +359,13 @@ record GuardedMember(
                                 Failure.Kind.FAILED,
                                 "etcd on "
                                         + host.name()
-                                        + " is not back after "
+                                        + " has not recovered after "
                                         + DurationText.print(settings.startDeadline()))
                         .why(problem.get())
                         .help(
                                 "see journalctl -u "
                                         + unit
-                                        + "; if it only needs longer, raise etcd_start_deadline");
+                                        + "; if it is just slow to start, raise etcd_start_deadline");
             }
             if (time.elapsed().toSeconds() > reported) {
                 reported = time.elapsed().toSeconds();

@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The etcd members of one host, as {@code members.sh} reports them.
+ * The etcd members of one host, as reported by {@code members.sh}.
  *
- * @param affectedUnits the units that go down with those the script was asked about
+ * @param affectedUnits the units that stop when the target units stop
  */
 record HostMembers(List<Member> members, Set<String> affectedUnits) {
     private static final String SCRIPT =
             DependentUnits.SCRIPT + ScriptFactory.text(HostMembers.class, "members.sh");
 
-    /** What runs a member. */
+    /** How a member is supervised. */
     enum Kind {
         UNIT,
         POD,
@@ -63,7 +63,9 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
                                 Stream.concat(Stream.of(configuredUnit), units)
                                         .toArray(String[]::new)));
         if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot tell whether etcd runs on " + host.name())
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "cannot determine whether etcd is running on " + host.name())
                     .evidence(reply.lastLines());
         }
         return parse(reply.out());
@@ -88,7 +90,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
         return new HostMembers(members, affected);
     }
 
-    /** The running members that go down with the targets. */
+    /** Returns the running members that disrupting the targets would stop. */
     List<Member> affectedBy(List<Disruption.Target> targets) {
         return members.stream()
                 .filter(Member::isRunning)

@@ -14,11 +14,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * What can be known about a member's peers without speaking to etcd: the state of their units, or,
- * for peers whose hosts are not in the play, whether their peer port accepts connections.
+ * The state of a member's peers, determined without the etcd API: from their units or, for hosts
+ * outside the play, from whether their peer port accepts connections.
  *
  * @param active the peers that are running
- * @param stopped the peers that are known not to serve
+ * @param stopped the peers that are known to be down
  * @param unknown the peers that could not be checked
  */
 record PeerCensus(List<String> active, List<String> stopped, List<String> unknown) {
@@ -78,7 +78,7 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
         }
     }
 
-    /** Whether something listens at a URL, as seen from a host. */
+    /** Probes the port of a URL from a host. */
     static Presence port(HostAccess from, String url) throws InterruptedException {
         try {
             Endpoint.Url address = Endpoint.Url.parse(url);
@@ -96,7 +96,7 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
         return active.size() + stopped.size() + unknown.size() + 1;
     }
 
-    /** Whether so many members are known not to serve that no quorum can exist. */
+    /** Whether so many members are known to be down that no quorum can exist. */
     boolean provesNoQuorum(boolean selfActive) {
         return size() - stopped.size() - (selfActive ? 0 : 1) < size() / 2 + 1;
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides whether a cluster can spare a member; pure. */
+/** Decides whether a cluster keeps its quorum without a member. Performs no I/O. */
 final class QuorumRules {
     private static final String OVERRIDE =
             "to accept an outage, set `allow_outage: true` on the play";
@@ -87,7 +87,7 @@ final class QuorumRules {
         if (state.on(host).filter(answered -> answered.status().leads()).isPresent()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.LEADER,
-                    host + " leads the cluster",
+                    host + " is the leader",
                     "leadership keeps returning to it; wait until elections stop, then run again",
                     seen,
                     Optional.of(LeadershipTransfer.act(Optional.empty())));
@@ -96,8 +96,8 @@ final class QuorumRules {
     }
 
     /**
-     * Decides for a cluster that cannot be queried: only one host at a time, beside peers that all
-     * run.
+     * Decides for a cluster that cannot be queried: allows one host at a time, and only while all
+     * peers are running.
      *
      * @param cause why the query failed
      * @param remedy how to let the guard query the cluster
@@ -149,7 +149,7 @@ final class QuorumRules {
                                 + remedy));
     }
 
-    /** Names the variable or keyword that the guard lacks. */
+    /** Returns a help line that names the missing variable or keyword. */
     static String remedy(MemberReason reason) {
         return switch (reason) {
             case LOGIN_NEEDED -> "set etcd_auth_user and etcd_auth_password";

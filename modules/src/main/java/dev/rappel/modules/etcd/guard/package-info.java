@@ -1,8 +1,9 @@
 /**
- * etcd's service guard: finds the members that a disruption takes down, and decides whether their
- * cluster can spare them.
+ * The service guard for etcd: finds the members that a disruption stops, and decides whether their
+ * cluster keeps its quorum.
  *
- * <p>Must not know which module disrupts, nor change anything but the cluster's leader.
+ * <p>Must not depend on which module causes the disruption, and changes nothing but the cluster's
+ * leader.
  */
 @NullMarked
 package dev.rappel.modules.etcd.guard;

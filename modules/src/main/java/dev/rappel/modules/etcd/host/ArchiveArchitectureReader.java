@@ -6,44 +6,46 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 
-/** The machine that a release's programs are for, as the header of etcd's program says it. */
+/** Reads the CPU architecture of a release from the ELF header of its etcd binary. */
 public final class ArchiveArchitectureReader {
-    private static final int HEADER = 20;
-    private static final int ORDER = 5;
-    private static final int MACHINE = 18;
+    private static final int HEADER_BYTES = 20;
+    private static final int BYTE_ORDER_OFFSET = 5;
+    private static final int MACHINE_OFFSET = 18;
 
     private ArchiveArchitectureReader() {}
 
     /**
-     * The name that {@code uname -m} prints, such as {@code x86_64}.
+     * Returns the architecture as {@code uname -m} prints it, such as {@code x86_64}.
      *
-     * @throws Failure of kind INVALID when the archive is not a release of etcd
+     * @throws Failure of kind INVALID if the archive is not an etcd release
      */
     public static String of(FileContent.Local archive, LocalReleaseCache releases) throws Failure {
-        FileContent.Local program = releases.of(archive).programs().get("etcd");
+        FileContent.Local binary = releases.of(archive).programs().get("etcd");
         try {
             byte[] header = new byte[0];
-            if (program != null) {
-                try (InputStream in = Files.newInputStream(program.file())) {
-                    header = in.readNBytes(HEADER);
+            if (binary != null) {
+                try (InputStream in = Files.newInputStream(binary.file())) {
+                    header = in.readNBytes(HEADER_BYTES);
                 }
             }
             return machine(header);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "the etcd in " + archive.file() + " is not seen")
+            throw Failure.of(
+                            Failure.Kind.INVALID,
+                            "cannot read the etcd binary in " + archive.file())
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }
     }
 
-    /** An ELF header tells; anything else is no program for Linux. */
+    /** Parses an ELF header; throws for any other format. */
     static String machine(byte[] header) throws IOException {
-        if (header.length < HEADER || header[0] != 0x7f || header[1] != 'E') {
-            throw new IOException("it is not a program for Linux");
+        if (header.length < HEADER_BYTES || header[0] != 0x7f || header[1] != 'E') {
+            throw new IOException("it is not a Linux binary");
         }
-        int low = header[MACHINE] & 0xff;
-        int high = header[MACHINE + 1] & 0xff;
-        boolean little = header[ORDER] == 1;
+        int low = header[MACHINE_OFFSET] & 0xff;
+        int high = header[MACHINE_OFFSET + 1] & 0xff;
+        boolean little = header[BYTE_ORDER_OFFSET] == 1;
         int number = little ? high << 8 | low : low << 8 | high;
         return switch (number) {
             case 3 -> "i386";

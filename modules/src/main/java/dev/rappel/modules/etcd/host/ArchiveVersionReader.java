@@ -12,17 +12,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The version that a release's archive says it is of, by the folder that etcd packs its programs
- * in: enough to refuse a wrong archive before anything of it is sent to a host.
+ * Reads the version of a release from the name of the archive's top-level directory, so that a
+ * wrong archive is rejected before anything is uploaded.
  */
 public final class ArchiveVersionReader {
-    private static final Pattern FOLDER = Pattern.compile("(?:\\./)?etcd-v([0-9][^/]*?)-linux-.*");
+    private static final Pattern RELEASE_DIRECTORY =
+            Pattern.compile("(?:\\./)?etcd-v([0-9][^/]*?)-linux-.*");
 
     private static final Pattern TAG = Pattern.compile(":v?(\\d+\\.\\d+\\.\\d+)[^:/]*$");
 
     private ArchiveVersionReader() {}
 
-    /** Empty where the archive is packed in another way; the hosts find out then. */
+    /**
+     * Returns empty if the archive has another layout; the version is then checked on the hosts.
+     */
     public static Optional<VersionNumber> of(FileContent.Local archive) throws Failure {
         try {
             return of(ReleaseTarReader.first(archive.file()));
@@ -31,7 +34,7 @@ public final class ArchiveVersionReader {
         }
     }
 
-    /** The same of the {@code archive} that a task is given; empty where it is given none. */
+    /** Returns the version of a task's {@code archive} argument; empty if there is none. */
     public static Optional<VersionNumber> given(ModuleCall<?> call) throws Failure {
         return call.contents().get("archive") instanceof FileContent.Local archive
                         && Files.isRegularFile(archive.file())
@@ -40,15 +43,16 @@ public final class ArchiveVersionReader {
     }
 
     static Optional<VersionNumber> of(String path) {
-        Matcher named = FOLDER.matcher(path);
+        Matcher named = RELEASE_DIRECTORY.matcher(path);
         return named.matches() ? VersionNumber.parse(named.group(1)) : Optional.empty();
     }
 
     /**
-     * The version that is wanted, and where that is only a minor the archive's own.
+     * Returns the requested version, or the archive's patch release if only a minor version was
+     * requested.
      *
-     * @throws Failure of kind INVALID when the archive says that it is of another version, or does
-     *     not say of which patch
+     * @throws Failure of kind INVALID if the archive has another version, or if the patch release
+     *     cannot be determined
      */
     static VersionNumber wanted(FileContent.Local archive, VersionNumber wanted) throws Failure {
         Optional<VersionNumber> found = of(archive);
@@ -57,16 +61,19 @@ public final class ArchiveVersionReader {
             if (found.isEmpty()) {
                 throw Failure.of(
                                 Failure.Kind.INVALID,
-                                archive.file() + " does not say which patch of etcd it is")
-                        .help("say it, such as -e etcd_target=" + version + ".14");
+                                archive.file() + " does not identify its etcd patch release")
+                        .help(
+                                "specify the full version, such as -e etcd_target="
+                                        + version
+                                        + ".14");
             }
             if (MinorVersion.of(found.get()).equals(MinorVersion.of(wanted))) {
                 return found.get();
             }
         }
         if (found.filter(v -> !v.equals(wanted)).isPresent()) {
-            // An older one may be too old: whoever wants it knows why.
-            boolean near =
+            // Don't suggest an older patch: the requested one may have a required fix.
+            boolean newerPatch =
                     MinorVersion.of(found.get()).equals(MinorVersion.of(wanted))
                             && found.get().compareTo(wanted) > 0;
             throw Failure.of(
@@ -74,28 +81,28 @@ public final class ArchiveVersionReader {
                             archive.file()
                                     + " is etcd "
                                     + found.get().written()
-                                    + ", and "
+                                    + ", but "
                                     + version
-                                    + " is wanted")
+                                    + " was requested")
                     .help(
-                            "give the archive of "
+                            "pass the archive of "
                                     + version
                                     + ": -e etcd_archive=…"
-                                    + (near
-                                            ? "; or take this release: -e etcd_target="
+                                    + (newerPatch
+                                            ? "; or use this release: -e etcd_target="
                                                     + found.get().written()
                                             : ""));
         }
         return wanted;
     }
 
-    /** The version in an image's tag, such as {@code v3.6.17-0}; empty where that has none. */
+    /** Returns the version in an image tag such as {@code v3.6.17-0}; empty if there is none. */
     public static Optional<VersionNumber> ofImage(String image) {
         Matcher tag = TAG.matcher(image);
         return tag.find() ? VersionNumber.parse(tag.group(1)) : Optional.empty();
     }
 
-    /** Whether any patch of it will do. */
+    /** Whether the version has no patch number. */
     public static boolean isMinor(VersionNumber version) {
         return version.parts().size() < 3;
     }

@@ -12,42 +12,36 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.binary}. */
 public record BinaryArguments(
-        @Doc("The version of the programs; of a minor alone, the patch that the archive has.")
+        @Doc(
+                        "The version to install. With only a minor version, the patch release is taken from the archive.")
                 @ExampleValue("3.6.14")
                 VersionNumber version,
         @Doc(
-                        "The release as etcd publishes it, a `.tar.gz` on this machine. With `back` it is"
-                                + " taken only where the host has no etcd to go back to, or one that may"
-                                + " end when it starts: 3.7.0 to 3.7.3, after a stay on 3.5.")
+                        "The official release `.tar.gz` on the control machine. With `back` it is used only if the host has no previous etcd binary, or only one that may crash at startup: 3.7.0 to 3.7.3, after running 3.5.")
                 @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 Optional<String> archive,
         @Doc(
-                        "`true`: the programs only lie ready on the host, proven to run there."
-                                + " `false`: they are the installed ones.")
+                        "`true`: only upload the binaries and verify that they run on the host. `false`: also install them.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean stage,
         @Doc(
-                        "`true`: back to what was there before. Programs of that minor version stay as"
-                                + " they are, whatever their patch; for others the ones that lie beside"
-                                + " them since they were replaced are put back.")
+                        "`true`: roll back to the previous binaries. Binaries already at that minor version are kept, whatever their patch release; the others are restored from the copies saved when they were replaced.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean back,
         @Doc(
-                        "For a member that a kubelet runs: the image with etcd. Where it is not given: the"
-                                + " one of its manifest, with the version and `-0` as its tag.")
+                        "For a static pod: the etcd image. Default: the image in the manifest, tagged with the version and `-0`.")
                 @DefaultFromVariable("etcd_image")
                 @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
                 Optional<String> image,
         @Doc(
-                        "An archive with that image on this machine, as `docker save` writes it, for hosts"
-                                + " that cannot reach its registry.")
+                        "A `docker save` archive of that image on the control machine, for hosts that cannot reach the registry.")
                 @ExampleValue("etcd-3.6.17.tar")
                 @InterpretedAs(ArgumentTextKind.FILE)
                 Optional<String> imageArchive,
-        @Doc("etcd's unit; it tells where the programs are installed.")
+        @Doc("The systemd unit of etcd, used to locate the installed binaries.")
                 @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
                 @DefaultValue("etcd")
                 @ExampleValue("etcd")

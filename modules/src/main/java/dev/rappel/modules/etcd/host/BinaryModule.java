@@ -23,12 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Stages the programs of an etcd release on a host, or installs them. */
+/** Stages or installs the binaries of an etcd release on a host. */
 public final class BinaryModule implements Module<BinaryArguments, BinaryState> {
-    /** The folder for staged programs, with a folder for each version. */
+    /** The staging directory, with one subdirectory per version. */
     static final String FOLDER = "/var/lib/rappel/etcd";
 
-    /** The programs of a version lie ready on the host. */
+    /** Declares that the binaries of a version are staged on the host. */
     private record Staged(String version) implements Effect {}
 
     private final ProgramVersionCache digests;
@@ -98,20 +98,20 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             return VersionChangeCheck.noProgram(state.member()).blocked();
         }
         boolean old = !state.outdated().isEmpty();
-        Optional<HostProblem> fixed =
+        Optional<HostProblem> readOnly =
                 stage || !old ? Optional.empty() : VersionChangeCheck.fixed(state.member());
-        if (fixed.isPresent()) {
-            return fixed.get().blocked();
+        if (readOnly.isPresent()) {
+            return readOnly.get().blocked();
         }
         Optional<MissingEtcdutl> etcdutl = MissingEtcdutl.of(state, call.args());
-        boolean brings = !state.isStaged() && (stage || old || etcdutl.isPresent());
+        boolean mustStage = !state.isStaged() && (stage || old || etcdutl.isPresent());
         Optional<HostProblem> barred =
-                brings ? VersionChangeCheck.barred(state.member()) : Optional.empty();
+                mustStage ? VersionChangeCheck.barred(state.member()) : Optional.empty();
         if (barred.isPresent()) {
             return barred.get().blocked();
         }
         List<Act> acts = new ArrayList<>();
-        if (brings) {
+        if (mustStage) {
             acts.add(
                     programs(state.member())
                             .stage(state, call)
@@ -163,27 +163,27 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                     act.steps());
             return ModuleCall.nothing();
         }
-        Map<String, String> sent = new HashMap<>();
+        Map<String, String> uploadedDigests = new HashMap<>();
         for (Step step : act.steps()) {
             if (step instanceof Step.Put(var upload)) {
-                sent.put(
+                uploadedDigests.put(
                         upload.target().substring(upload.target().lastIndexOf('/') + 1),
                         upload.content().sha256());
             }
-            String said =
+            String output =
                     MemberScripts.one(
                             host,
-                            "the programs of etcd " + call.args().version() + " do not lie ready",
+                            "the binaries of etcd " + call.args().version() + " were not staged",
                             step);
-            said.lines().forEach(line -> learn(sent, line.split(" ", 3)));
+            output.lines().forEach(line -> cacheDigest(uploadedDigests, line.split(" ", 3)));
         }
         return ModuleCall.nothing();
     }
 
-    /** The host has just compared what arrived with what was sent, so nobody need read it again. */
-    private void learn(Map<String, String> sent, String[] told) {
-        if (told.length == 3 && sent.containsKey(told[0])) {
-            digests.learn(told[1], sent.get(told[0]), told[2]);
+    /** Caches the digest that the host has just verified, to avoid hashing the file again. */
+    private void cacheDigest(Map<String, String> uploadedDigests, String[] fields) {
+        if (fields.length == 3 && uploadedDigests.containsKey(fields[0])) {
+            digests.learn(fields[1], uploadedDigests.get(fields[0]), fields[2]);
         }
     }
 

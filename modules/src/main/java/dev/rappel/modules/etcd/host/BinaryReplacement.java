@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Programs from a release of etcd, which take the place of the installed files. */
+/** Replaces the installed etcd binaries with those of a release archive. */
 final class BinaryReplacement implements ProgramReplacement {
-    private static final Duration DEADLINE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final LocalReleaseCache releases;
 
@@ -44,7 +44,7 @@ final class BinaryReplacement implements ProgramReplacement {
         return new BinaryState(member, BinaryModule.plain(version), wanted, false);
     }
 
-    /** Whether the way down changed this program: the way back leaves the others alone. */
+    /** Whether the downgrade replaced this binary. A rollback leaves the others alone. */
     private static boolean wasChanged(DiscoveredMember member, String name) {
         Program installed = member.programs().get(name);
         return name.equals("etcd") || (installed != null && !installed.kept().isEmpty());
@@ -66,11 +66,10 @@ final class BinaryReplacement implements ProgramReplacement {
                                 .orElse(
                                         (back
                                                         ? "this host has no etcd binary of version "
-                                                        : "there is no release to install for"
-                                                                + " version ")
+                                                        : "no release archive was given for version ")
                                                 + version))
                 .help(
-                        "give the archive of %s on this machine: -e %s=etcd-v%s….tar.gz"
+                        "pass the local archive of %s: -e %s=etcd-v%s….tar.gz"
                                 .formatted(
                                         version,
                                         back ? "etcd_old_archive" : "etcd_archive",
@@ -81,14 +80,14 @@ final class BinaryReplacement implements ProgramReplacement {
     public Act stage(BinaryState state, ModuleCall<BinaryArguments> call) {
         String folder = folder(state);
         List<Step> steps = new ArrayList<>();
-        steps.add(MemberScripts.run("folder.sh", DEADLINE, folder));
+        steps.add(MemberScripts.run("folder.sh", TIMEOUT, folder));
         for (String name : LocalRelease.NAMES) {
             String sha256 = state.wanted().get(name);
             if (sha256 != null) {
                 steps.add(new Step.Put(upload(call, folder, name, sha256)));
             }
         }
-        steps.add(MemberScripts.run("staged.sh", DEADLINE, folder, state.version()));
+        steps.add(MemberScripts.run("staged.sh", TIMEOUT, folder, state.version()));
         return Act.quiet(
                 Act.Kind.CREATE,
                 folder,
@@ -98,8 +97,7 @@ final class BinaryReplacement implements ProgramReplacement {
     }
 
     /**
-     * The upload of a program; its place in the archive's folder here follows from the archive's
-     * hash.
+     * Returns the upload of a binary from the local cache, which is keyed by the archive's digest.
      */
     private static Upload upload(
             ModuleCall<BinaryArguments> call, String folder, String name, String sha256) {
@@ -115,14 +113,14 @@ final class BinaryReplacement implements ProgramReplacement {
 
     @Override
     public List<Step> unstage(Act staged) {
-        return List.of(MemberScripts.run("unstage.sh", DEADLINE, staged.subject()));
+        return List.of(MemberScripts.run("unstage.sh", TIMEOUT, staged.subject()));
     }
 
     @Override
     public Act install(BinaryState state, String name) {
         Program old = Objects.requireNonNull(state.member().programs().get(name));
         String before = old.version().map(VersionNumber::written).orElse("unknown version");
-        String ready = state.kept() ? old.beside(state.version()) : folder(state) + "/" + name;
+        String source = state.kept() ? old.beside(state.version()) : folder(state) + "/" + name;
         String difference = before + " → " + state.version();
         Map<String, String> versions =
                 Map.of(
@@ -136,9 +134,9 @@ final class BinaryReplacement implements ProgramReplacement {
             Step place =
                     MemberScripts.run(
                             "place.sh",
-                            DEADLINE,
+                            TIMEOUT,
                             old.path(),
-                            ready,
+                            source,
                             kept(old),
                             link.path(),
                             link.leads());
@@ -155,7 +153,7 @@ final class BinaryReplacement implements ProgramReplacement {
                                             + " is switched to "
                                             + link.leads(),
                                     place,
-                                    lead(link))
+                                    switchLink(link))
                             : Act.quiet(
                                     Act.Kind.CHANGE,
                                     old.path(),
@@ -166,8 +164,8 @@ final class BinaryReplacement implements ProgramReplacement {
         return Act.quiet(
                         Act.Kind.CHANGE,
                         old.path(),
-                        difference + (name.equals("etcd") ? misnamed(state, before) : ""),
-                        MemberScripts.run("activate.sh", DEADLINE, old.path(), ready, kept(old)))
+                        difference + (name.equals("etcd") ? namingWarning(state, before) : ""),
+                        MemberScripts.run("activate.sh", TIMEOUT, old.path(), source, kept(old)))
                 .detailing(versions);
     }
 
@@ -183,16 +181,16 @@ final class BinaryReplacement implements ProgramReplacement {
         Optional<VersionLink> turned = turned(old, before.version());
         return turned.isPresent()
                 ? List.of(
-                        lead(old.link().orElseThrow()),
+                        switchLink(old.link().orElseThrow()),
                         MemberScripts.run(
                                 "unplace.sh",
-                                DEADLINE,
+                                TIMEOUT,
                                 turned.get().path(),
                                 turned.get().leads(),
                                 kept(old),
                                 stays))
                 : List.of(
-                        MemberScripts.run("deactivate.sh", DEADLINE, old.path(), kept(old), stays));
+                        MemberScripts.run("deactivate.sh", TIMEOUT, old.path(), kept(old), stays));
     }
 
     /**
@@ -207,30 +205,31 @@ final class BinaryReplacement implements ProgramReplacement {
                                 .filter(turned -> !turned.equals(link)));
     }
 
-    /** The warning for a folder that is named for the version that goes. */
-    private static String misnamed(BinaryState state, String before) {
+    /**
+     * Returns a warning if a symlink will be replaced, or if the directory is named after the old
+     * version.
+     */
+    private static String namingWarning(BinaryState state, String before) {
         if (state.member().home().isEmpty()) {
-            return "; it is a link and becomes a file: if you switch versions with links, make"
-                    + " it again afterwards";
+            return "; the symlink is replaced by a file: if you switch versions with symlinks, recreate it afterwards";
         }
         return state.member()
                 .home()
                 .filter(h -> new VersionedFolder(h).isRightOnlyFor(before, state.version()))
                 .map(h ->
-                        "; its folder "
+                        "; its directory "
                                 + h
-                                + " keeps the name of the old version: to avoid that, let"
-                                + " ExecStart name a link to the program")
+                                + " is still named after the old version: to avoid that, point ExecStart at a symlink to the binary")
                 .orElse("");
     }
 
-    /** {@code etcd.3.7.1} beside {@code etcd}. */
+    /** Returns the backup path of a binary, such as {@code etcd.3.7.1} next to {@code etcd}. */
     private static String kept(Program old) {
         return old.beside(old.version().map(VersionNumber::written).orElse("old"));
     }
 
-    private static Step lead(VersionLink link) {
-        return MemberScripts.run("link.sh", DEADLINE, link.path(), link.leads());
+    private static Step switchLink(VersionLink link) {
+        return MemberScripts.run("link.sh", TIMEOUT, link.path(), link.leads());
     }
 
     private static String folder(BinaryState state) {

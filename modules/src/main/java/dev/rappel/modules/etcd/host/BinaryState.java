@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The programs of a host.
+ * The installed and the desired etcd binaries of a host.
  *
- * @param member the host's member, with the programs that are installed and that lie ready
- * @param version of the release
- * @param wanted the SHA-256 of the release's programs, by name
- * @param kept whether they lie beside the installed ones, where an earlier change left them; their
- *     SHA-256 is then not known
+ * @param member the host's member, including its installed and staged binaries
+ * @param version the desired version
+ * @param wanted the SHA-256 of the desired binaries, by name
+ * @param kept whether the desired binaries are backups from an earlier change; their SHA-256 is
+ *     then unknown
  */
 public record BinaryState(
         DiscoveredMember member, String version, Map<String, String> wanted, boolean kept) {
@@ -24,8 +24,8 @@ public record BinaryState(
     }
 
     /**
-     * The programs that a host had before its change to another minor; empty where its etcd is of
-     * another minor and none of this one lies beside it.
+     * Returns the state that restores the binaries of a previous minor version; empty if etcd is at
+     * another minor version and the host has no backup of this one.
      */
     public static Optional<BinaryState> before(DiscoveredMember member, MinorVersion minor) {
         Map<String, String> changed = new HashMap<>();
@@ -50,12 +50,12 @@ public record BinaryState(
         return Optional.of(new BinaryState(member, version, changed, true));
     }
 
-    /** Whether all programs of the release lie ready. */
+    /** Whether all desired binaries are on the host. */
     boolean isStaged() {
         return kept || staged().entrySet().containsAll(wanted.entrySet());
     }
 
-    /** The SHA-256 of the programs of this version that lie ready, by name. */
+    /** Returns the SHA-256 of the staged binaries of this version, by name. */
     Map<String, String> staged() {
         return member.staged().getOrDefault(version, Map.of());
     }
@@ -86,7 +86,7 @@ public record BinaryState(
                 .map(VersionLink::path);
     }
 
-    /** Whether this program is installed and is another one. */
+    /** Whether this binary is installed and differs from the desired one. */
     boolean isOld(String name) {
         DiscoveredMember.Program installed = member.programs().get(name);
         String sha256 = wanted.get(name);

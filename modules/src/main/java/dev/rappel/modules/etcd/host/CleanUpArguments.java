@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 
 /** Arguments of {@code etcd.clean_up}. */
 public record CleanUpArguments(
-        @Doc("etcd's unit; it tells where programs and configuration are.")
+        @Doc("The systemd unit of etcd, used to locate the binaries and the configuration.")
                 @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
                 @DefaultValue("etcd")
                 @ExampleValue("etcd-main")

@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Removes old programs and copies of the configuration that earlier changes left on a host. */
+/** Removes old binaries and configuration backups that earlier changes left on a host. */
 final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.State> {
-    /** A file or folder, with its size. */
+    /** A file or directory, with its size. */
     record Leftover(String path, long bytes) {
         boolean isRemovedData() {
             return path.contains("/member.removed-");
@@ -48,11 +48,10 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                             "etcd.clean_up",
                             CleanUpArguments.class,
                             """
-                            Nothing is left on the host of earlier changes of etcd: programs of other versions \
-                            beside the installed ones, staged releases, copies of the configuration and \
-                            certificates of before, data that a restore has staged or replaced, data of a \
-                            removed member, and temporary files of interrupted runs. The ways back need \
-                            them, so clean up once the change is there to stay.\
+                            Removes what earlier etcd changes left on the host: backups of binaries, staged \
+                            releases, backups of configuration files and certificates, data that a restore \
+                            staged or replaced, data of a removed member, and temporary files of interrupted \
+                            runs. Rollbacks need these files, so clean up only once the change is final.\
                             """,
                             """
                             - name: Remove what earlier changes left
@@ -61,7 +60,9 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "size", ValueType.Simple.WHOLE, "Bytes that are left there."));
+                                    "size",
+                                    ValueType.Simple.WHOLE,
+                                    "The size of the remaining leftovers, in bytes."));
 
     private static final List<String> TLS_FILE_OPTIONS =
             Stream.of("", "peer-")
@@ -128,7 +129,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                                 MemberDiscovery.text("leftovers.sh"),
                                 parameters.toArray(String[]::new)));
         if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "what earlier changes left cannot be listed")
+            throw Failure.of(Failure.Kind.FAILED, "cannot list the files left by earlier changes")
                     .why(String.join(" ", reply.lastLines()));
         }
         return reply.out()
@@ -146,13 +147,12 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         }
         if (state.member.isUnit() && !state.member.isWell() && !isRetired(state)) {
             return new Change.Blocked<>(
-                    "the member does not serve, and may still need the files kept by earlier"
-                            + " changes",
-                    "see etcd-health.yml; clean up once it serves");
+                    "the member is not serving and may still need the files kept by earlier changes",
+                    "run etcd-health.yml; clean up once the member is healthy");
         }
         if (state.member.runsOldProgram()) {
             return new Change.Blocked<>(
-                    "the member still runs the old program",
+                    "the member is still running the old binary",
                     "restart it first: etcd-rolling-restart.yml");
         }
         List<Act> acts =
@@ -187,7 +187,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
 
     @Override
     public Undo undo(State before, ModuleCall<CleanUpArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible("what is removed is gone");
+        return new Undo.Impossible("deleted files cannot be restored");
     }
 
     @Override

@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the files of a member's configuration, and puts them back. */
+/** Writes and restores the configuration files of a member. */
 public final class ConfigFileInstaller {
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NEW_MODE = "644";
     private static final String NEW_OWNER = "root:root";
     private static final Pattern SECRET =
@@ -32,61 +32,68 @@ public final class ConfigFileInstaller {
 
     private ConfigFileInstaller() {}
 
-    /** The rewrites of this file; those that are only added stand where they are added. */
-    private static String described(ConfigTranslation done, FileChange file) {
-        Set<String> paths = done.files().stream().map(FileChange::path).collect(Collectors.toSet());
-        boolean last = done.files().getLast().equals(file);
-        return done.rewrites().stream()
+    /**
+     * Describes the rewrites of one file. Rewrites that belong to no changed file are listed under
+     * the last one.
+     */
+    private static String describeRewrites(ConfigTranslation translation, FileChange file) {
+        Set<String> paths =
+                translation.files().stream().map(FileChange::path).collect(Collectors.toSet());
+        boolean last = translation.files().getLast().equals(file);
+        return translation.rewrites().stream()
                 .filter(r -> r.path().equals(file.path()) || (last && !paths.contains(r.path())))
                 .map(ConfigTranslation.Rewrite::toString)
                 .collect(Collectors.joining(";\n"));
     }
 
     /**
-     * The program reads the options before any file is touched.
+     * Returns an act in which etcd validates the options before any file is changed.
      *
-     * @param program as {@code oracle.sh} has it
+     * @param program the binary or staging directory, passed to {@code oracle.sh}
      */
-    static Act check(String version, String program, ConfigTranslation done) {
+    static Act check(String version, String program, ConfigTranslation translation) {
         return Act.quiet(
                 Act.Kind.CHECK,
                 "etcd " + version,
-                "takes the new options",
+                "accepts the new options",
                 MemberScripts.run(
                         "oracle.sh",
-                        DEADLINE,
-                        Stream.concat(Stream.of(program), done.flags().stream())
+                        TIMEOUT,
+                        Stream.concat(Stream.of(program), translation.flags().stream())
                                 .toArray(String[]::new)));
     }
 
     /**
-     * Writes a file.
+     * Returns the act that writes a file.
      *
-     * @param first steps that come before
+     * @param first steps to run before the write
      */
     static Act write(
-            DiscoveredMember member, ConfigTranslation done, FileChange file, List<Step> first) {
+            DiscoveredMember member,
+            ConfigTranslation translation,
+            FileChange file,
+            List<Step> first) {
         Optional<FoundText> old = found(member, file.path());
         List<Step> steps = new ArrayList<>();
         if (old.isEmpty()) {
-            String folder = file.path().substring(0, file.path().lastIndexOf('/'));
-            steps.add(MemberScripts.run("folder.sh", DEADLINE, folder));
+            String directory = file.path().substring(0, file.path().lastIndexOf('/'));
+            steps.add(MemberScripts.run("folder.sh", TIMEOUT, directory));
         }
         steps.addAll(member.supervisor().beforeEdit(member));
         steps.addAll(first);
         steps.add(put(file.path(), file.after(), old));
-        steps.add(MemberScripts.run("settle.sh", DEADLINE, file.path()));
+        steps.add(MemberScripts.run("settle.sh", TIMEOUT, file.path()));
         return new Act(
                 old.isPresent() ? Act.Kind.CHANGE : Act.Kind.CREATE,
                 file.path(),
                 (old.isPresent() ? "" : "new, 0" + NEW_MODE + ", " + NEW_OWNER + ";\n")
-                        + described(done, file),
+                        + describeRewrites(translation, file),
                 Optional.of(new Act.Difference(text(file.before()), text(file.after()))),
                 false,
                 steps);
     }
 
-    /** Does one of these acts. */
+    /** Runs an act created by this class. */
     static Value.Fields act(HostAccess host, Act act) throws Failure, InterruptedException {
         String what =
                 act.kind() == Act.Kind.CHECK
@@ -109,15 +116,15 @@ public final class ConfigFileInstaller {
                         Optional.of(old.map(FoundText::owner).orElse(NEW_OWNER))));
     }
 
-    /** A text as a value, as a secret where a password is in it. */
+    /** Wraps a string as a value, marked secret if it contains a password. */
     public static Value text(String text) {
         Value open = new Value.Text(text);
         return SECRET.matcher(text).find() ? new Value.Secret(open) : open;
     }
 
-    static DiscoveredMember promised(DiscoveredMember member, ConfigTranslation done) {
+    static DiscoveredMember promised(DiscoveredMember member, ConfigTranslation translation) {
         List<FoundText> texts = new ArrayList<>(member.texts());
-        for (FileChange file : done.files()) {
+        for (FileChange file : translation.files()) {
             Optional<FoundText> old = found(member, file.path());
             FoundText now =
                     new FoundText(
@@ -136,7 +143,7 @@ public final class ConfigFileInstaller {
         return member.withTexts(texts);
     }
 
-    /** Puts back what stood in the files before these acts. */
+    /** Returns the steps that restore the files changed by these acts. */
     static Undo undo(DiscoveredMember before, List<Act> acts) {
         List<Step> steps = new ArrayList<>();
         for (Act act : acts.reversed()) {
@@ -146,13 +153,13 @@ public final class ConfigFileInstaller {
             String path = act.subject();
             Optional<FoundText> old = found(before, path);
             if (old.isEmpty()) {
-                steps.add(MemberScripts.run("gone.sh", DEADLINE, path));
+                steps.add(MemberScripts.run("gone.sh", TIMEOUT, path));
             } else {
                 steps.addAll(before.supervisor().beforeEdit(before));
                 steps.add(put(path, old.get().text(), old));
                 String changed = BigDecimal.valueOf(old.get().changed()).toPlainString();
-                steps.add(MemberScripts.run("since.sh", DEADLINE, path, changed));
-                steps.add(MemberScripts.run("settle.sh", DEADLINE, path));
+                steps.add(MemberScripts.run("since.sh", TIMEOUT, path, changed));
+                steps.add(MemberScripts.run("settle.sh", TIMEOUT, path));
             }
         }
         return new Undo.Steps(steps);

@@ -10,22 +10,19 @@ import java.util.Optional;
 
 /** Arguments of {@code etcd.config}. */
 public record ConfigTranslationArguments(
-        @Doc("etcd's unit; `.service` may be left out.")
+        @Doc("The systemd unit of etcd; `.service` is optional.")
                 @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
                 @DefaultValue("etcd")
                 @ExampleValue("etcd")
                 String unit,
         @Doc(
-                        "The version that the configuration is written for. Left out: that of the"
-                                + " program on the disk.")
+                        "The version that the configuration is currently written for. Default: the version of the installed binary.")
                 @ExampleValue("3.7")
                 Optional<VersionNumber> from,
-        @Doc("The version that it must be fit for; a minor is enough.") @ExampleValue("3.6.14")
+        @Doc("The version to translate it for; a minor version is enough.") @ExampleValue("3.6.14")
                 VersionNumber to,
         @Doc(
-                        "Whether options are translated. `false`: only what stood in the files when they"
-                                + " were brought from that version comes back; for a member that does not"
-                                + " run, and may have the options of either version.")
+                        "Whether to translate options. `false` only restores the files saved when they were translated from the target version; use it for a stopped member whose options may be for either version.")
                 @DefaultValue("true")
                 @ExampleValue("false")
                 boolean translate) {}

@@ -28,10 +28,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
 
-/** Translates a member's configuration for a neighbouring minor version. */
+/** Translates a member's configuration for an adjacent minor version. */
 public final class ConfigTranslationModule
         implements Module<ConfigTranslationArguments, DiscoveredMember> {
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NOTES = BinaryModule.FOLDER + "/config/";
     private final MemberDiscovery discovery;
 
@@ -75,13 +75,13 @@ public final class ConfigTranslationModule
                 call.args().from().or(member::installed).map(MinorVersion::of);
         if (from.isEmpty()) {
             return new Change.Blocked<>(
-                    "the version that the configuration is written for is not known",
-                    "say it: `from: 3.7`");
+                    "cannot determine which etcd version the configuration is written for",
+                    "specify it, such as `from: 3.7`");
         }
         if (!ConfigTranslator.knows(from.get(), to)) {
             return new Change.Blocked<>(
-                    "there is no way from etcd " + from.get() + " to " + to,
-                    "go one minor version at a time, between 3.4 and 3.7");
+                    "cannot translate the configuration from etcd " + from.get() + " to " + to,
+                    "change one minor version at a time, between 3.4 and 3.7");
         }
         Optional<PreviousMinorConfig> before = PreviousMinorConfig.of(member, from.get(), to);
         if (before.isPresent()) {
@@ -90,31 +90,36 @@ public final class ConfigTranslationModule
         if (!call.args().translate()) {
             return new Change.None<>();
         }
-        ConfigTranslation done =
+        ConfigTranslation translation =
                 ConfigTranslator.translate(member.config(from.get()), from.get(), to);
-        if (!done.refusals().isEmpty()) {
+        if (!translation.refusals().isEmpty()) {
             return new Change.Blocked<>(
-                    done.refusals().stream()
+                    translation.refusals().stream()
                             .map(r -> r.setting() + " (" + r.where() + "): " + r.why())
                             .collect(Collectors.joining("; ")),
-                    done.refusals().getFirst().help());
+                    translation.refusals().getFirst().help());
         }
-        if (done.files().isEmpty()) {
+        if (translation.files().isEmpty()) {
             return new Change.None<>();
         }
         List<Act> acts = new ArrayList<>();
         String version = BinaryModule.plain(call.args().to());
         acts.add(
                 ConfigFileInstaller.check(
-                        call.args().to().toString(), BinaryModule.FOLDER + "/" + version, done));
+                        call.args().to().toString(),
+                        BinaryModule.FOLDER + "/" + version,
+                        translation));
         boolean begun = PreviousMinorConfig.isUnderWay(member, from.get());
-        for (FileChange file : done.files()) {
+        for (FileChange file : translation.files()) {
             acts.add(
                     ConfigFileInstaller.write(
-                            member, done, file, noted(member, file, from.get(), to, begun)));
+                            member,
+                            translation,
+                            file,
+                            backupSteps(member, file, from.get(), to, begun)));
             begun = true;
         }
-        return new Change.Some<>(acts, ConfigFileInstaller.promised(member, done), Set.of());
+        return new Change.Some<>(acts, ConfigFileInstaller.promised(member, translation), Set.of());
     }
 
     private static Change<DiscoveredMember> restored(
@@ -126,21 +131,23 @@ public final class ConfigTranslationModule
         for (DiscoveredMember.Past past : before.files()) {
             Optional<FoundText> now = ConfigFileInstaller.found(member, past.path());
             String text = now.map(FoundText::text).orElse("");
-            boolean stays = past.before().isPresent();
+            boolean existedBefore = past.before().isPresent();
             acts.add(
                     new Act(
-                            stays ? Act.Kind.CHANGE : Act.Kind.REMOVE,
+                            existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
                             past.path(),
-                            (stays ? "as it was with etcd " : "was not there with etcd ") + to,
+                            (existedBefore
+                                            ? "restored as it was for etcd "
+                                            : "did not exist with etcd ")
+                                    + to,
                             Optional.of(
                                     new Act.Difference(
                                             ConfigFileInstaller.text(text),
                                             ConfigFileInstaller.text(past.before().orElse("")))),
                             false,
-                            stays
+                            existedBefore
                                     ? putBack(member, past, past.before().get(), from)
-                                    : List.of(
-                                            MemberScripts.run("gone.sh", DEADLINE, past.path()))));
+                                    : List.of(MemberScripts.run("gone.sh", TIMEOUT, past.path()))));
         }
         return acts.isEmpty()
                 ? new Change.None<>()
@@ -150,16 +157,16 @@ public final class ConfigTranslationModule
     private static List<Step> putBack(
             DiscoveredMember member, DiscoveredMember.Past past, String text, MinorVersion from) {
         List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
-        steps.add(keep(past.path(), from));
+        steps.add(backUp(past.path(), from));
         steps.add(
                 ConfigFileInstaller.put(
                         past.path(), text, ConfigFileInstaller.found(member, past.path())));
-        steps.add(MemberScripts.run("settle.sh", DEADLINE, past.path()));
+        steps.add(MemberScripts.run("settle.sh", TIMEOUT, past.path()));
         return steps;
     }
 
-    /** The steps that keep the way back, before a file is written. */
-    private static List<Step> noted(
+    /** Returns the steps that back up a file and record its translation, for a rollback. */
+    private static List<Step> backupSteps(
             DiscoveredMember member,
             FileChange file,
             MinorVersion from,
@@ -170,23 +177,26 @@ public final class ConfigTranslationModule
         Step note =
                 MemberScripts.run(
                         "note.sh",
-                        DEADLINE,
+                        TIMEOUT,
                         notes,
                         begun ? "more" : "new",
                         sum,
                         file.path(),
                         to.toString());
         return ConfigFileInstaller.found(member, file.path()).isPresent()
-                ? List.of(keep(file.path(), from), note)
+                ? List.of(backUp(file.path(), from), note)
                 : List.of(note);
     }
 
-    private static Step keep(String path, MinorVersion from) {
-        return MemberScripts.run("keep.sh", DEADLINE, path, kept(path, from));
+    private static Step backUp(String path, MinorVersion from) {
+        return MemberScripts.run("keep.sh", TIMEOUT, path, backupPath(path, from));
     }
 
-    /** Beside the file, but not where a unit that reads {@code /etc/etcd.d/*} would find it too. */
-    private static String kept(String path, MinorVersion from) {
+    /**
+     * Returns the backup path: a hidden sibling, so that a glob like {@code /etc/etcd.d/*} skips
+     * it.
+     */
+    private static String backupPath(String path, MinorVersion from) {
         int name = path.lastIndexOf('/') + 1;
         return path.substring(0, name) + "." + path.substring(name) + ".rappel-" + from;
     }
@@ -221,8 +231,8 @@ public final class ConfigTranslationModule
     }
 
     /**
-     * Reminds of options that were changed since the way down: they are translated back, and may
-     * lack options of before.
+     * Warns if the configuration was edited since the downgrade. It is then translated instead of
+     * restored, and may lack some of the original options.
      */
     @Override
     public Optional<Message> message(
@@ -240,7 +250,7 @@ public final class ConfigTranslationModule
                                 !ConfigFileInstaller.found(member, p.path())
                                         .map(FoundText::text)
                                         .equals(p.before()))
-                        .map(p -> kept(p.path(), to))
+                        .map(p -> backupPath(p.path(), to))
                         .toList();
         return kept.isEmpty()
                 ? Optional.empty()

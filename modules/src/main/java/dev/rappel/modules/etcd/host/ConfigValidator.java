@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Validates a configuration that is not on any disk yet. */
+/** Validates a configuration that has not been written to disk yet. */
 public final class ConfigValidator {
     private ConfigValidator() {}
 
     /**
-     * Returns a reason why etcd would exit at once.
+     * Returns why etcd would exit at startup, if it would.
      *
      * @param binary an etcd of the same version on {@code host}, which parses {@code flags} without
      *     starting

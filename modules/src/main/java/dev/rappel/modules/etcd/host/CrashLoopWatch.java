@@ -8,9 +8,7 @@ import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Detects, while a member is awaited, that its unit keeps crashing or that systemd has given up.
- */
+/** Detects that a starting member's unit keeps crashing, or that systemd has given up on it. */
 public final class CrashLoopWatch {
     /** A start or two may fail while the network comes up. */
     private static final int MAX_CRASHES = 3;

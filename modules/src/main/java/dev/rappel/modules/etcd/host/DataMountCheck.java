@@ -16,7 +16,7 @@ public final class DataMountCheck {
 
     private DataMountCheck() {}
 
-    /** Checks the member of a unit, unless it neither runs nor starts with the host. */
+    /** Checks the member of a unit, unless it is both stopped and disabled. */
     public static Optional<HostProblem> ofUnit(HostAccess host, String unit, boolean assumeMounted)
             throws Failure, InterruptedException {
         DiscoveredMember member = new MemberDiscovery(ProgramVersionCache.kept()).on(host, unit);
@@ -71,7 +71,7 @@ public final class DataMountCheck {
                             "the member's data is in memory ("
                                     + directory
                                     + ") and would be gone after a reboot",
-                            "move it to a disk first; or let another host take its place: etcd-replace-member.yml");
+                            "move it to a disk first, or replace the member: etcd-replace-member.yml");
             case "manual" ->
                     new HostProblem(
                             lost
@@ -82,9 +82,9 @@ public final class DataMountCheck {
             case "source" ->
                     new HostProblem(
                             lost
-                                    + "/etc/fstab has another source for "
+                                    + "the source of "
                                     + mountPoint
-                                    + " than is mounted now",
+                                    + " in /etc/fstab differs from the one mounted now",
                             "correct /etc/fstab" + override);
             default ->
                     new HostProblem(

@@ -17,28 +17,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The member as its host shows it.
+ * The state of a member as discovered on its host.
  *
- * @param unit the unit's full name
- * @param properties what {@code systemctl show} says of it
- * @param texts the files that configure it
- * @param process the member that runs; empty when none does
- * @param programs etcd, etcdctl and etcdutl where they are installed, by these names
- * @param data the folders that may be its data directory
- * @param room the bytes that are free where programs are put, by folder
- * @param fixed the folder of its program, where nothing can be put there
- * @param barred the folder where programs lie ready, where its file system lets none be started
- * @param home the folder in which its program really lies, whatever links lead there; empty where
- *     the program's own name is a link, which then gives way to a new program
- * @param staged the SHA-256 of programs that lie ready, by version and then by name
- * @param arch the machine as {@code uname -m} says it
- * @param node the host's own name
- * @param machine its machine id
- * @param clock its time in seconds since 1970
- * @param isRoot whether it was looked at with root's rights; others do not see all of this
- * @param others what else runs the program of the member, or an earlier one in its place, such as
- *     another unit
- * @param past what was written when the configuration was brought to another minor
+ * @param unit the full unit name
+ * @param properties the output of {@code systemctl show}
+ * @param texts its configuration files
+ * @param process the etcd process; empty if none is running
+ * @param programs the installed etcd, etcdctl and etcdutl, by name
+ * @param data the candidates for its data directory
+ * @param room the free bytes in the install and staging directories, by path
+ * @param fixed the directory of the etcd binary, if it is not writable
+ * @param barred the staging directory, if it is mounted noexec
+ * @param home the directory of the etcd binary with symlinks resolved; empty if the binary itself
+ *     is a symlink, which an install then replaces
+ * @param staged the SHA-256 of the staged binaries, by version and name
+ * @param arch the output of {@code uname -m}
+ * @param node the hostname
+ * @param machine the machine ID
+ * @param clock the host's time in seconds since the epoch
+ * @param isRoot whether discovery ran as root; other users get incomplete results
+ * @param others other units or processes that run the member's binary or a backup of it
+ * @param past the files written by earlier configuration translations
  */
 public record DiscoveredMember(
         String unit,
@@ -60,16 +59,16 @@ public record DiscoveredMember(
         List<String> others,
         List<Past> past) {
 
-    /** A property of the host's systemd itself: what {@code is-system-running} says. */
+    /** Synthetic property: the output of {@code systemctl is-system-running}. */
     static final String SYSTEM = "system";
 
-    /** Not systemd's own either: who goes down with the unit, as {@code dependents} prints it. */
+    /** Synthetic property: the units that stop with this one, as printed by {@code dependents}. */
     static final String DEPENDENTS = "dependents";
 
-    /** Nor this: where else etcd runs, as {@code etcd_elsewhere} prints it. */
+    /** Synthetic property: etcd outside the unit, as printed by {@code etcd_elsewhere}. */
     static final String ELSEWHERE = "elsewhere";
 
-    /** Nor this: where etcdutl can be installed, if the host has nothing of that name. */
+    /** Synthetic property: where to install etcdutl, if the host has none. */
     static final String MISSING_ETCDUTL = "missing_etcdutl";
 
     private static final Supervisor UNIT = new SystemdUnit();
@@ -80,47 +79,51 @@ public record DiscoveredMember(
         UNIT,
         ENVIRONMENT,
         CONFIG,
-        /** The static pod that runs the member, as it will be after the next start. */
+        /** The static pod manifest that the next start will use. */
         MANIFEST,
         /**
-         * An authority's certificates: etcd reads them when it starts, its own at each greeting.
+         * A CA bundle. etcd reads it only at startup, whereas it reloads its own certificate for
+         * each handshake.
          */
         TRUSTED,
-        /** A script that starts the member, or what such a one reads; its text is not needed. */
+        /**
+         * A wrapper script that starts the member, or a file that it reads. The content is not
+         * fetched.
+         */
         SCRIPT,
-        /** A name by which the member is told one of the others, whose path is then the text. */
+        /** A symlink or relative name for another file; the text is that file's real path. */
         LINK
     }
 
     /**
-     * One file.
+     * A file that the member's startup depends on.
      *
-     * @param path where it really lies: what is written there leaves links to it as they are
-     * @param text empty for one that is not needed
+     * @param path the real path, so that writing to it preserves symlinks
+     * @param text the content; empty if it is not fetched
      * @param mode permission bits in octal
      * @param owner {@code user:group}
-     * @param changed when its content last changed, or was put there, in seconds since 1970
+     * @param changed when it was last modified or replaced, in seconds since the epoch
      */
     public record FoundText(
             Role role, String path, String text, String mode, String owner, double changed) {
-        /** The same file with another text. */
+        /** Returns a copy with new content and modification time. */
         FoundText with(String now, double when) {
             return new FoundText(role, path, now, mode, owner, when);
         }
     }
 
     /**
-     * The process.
+     * A running etcd process.
      *
-     * @param exe the path of its program; ends in {@code (deleted)} once another one stands there
-     * @param sha256 of the program it runs, whatever stands at its path now
-     * @param version that program's version; empty when it does not say
-     * @param environment those of its variables that configure it
-     * @param common those that systemd gives to all that it starts; only known where drop-ins may
-     *     have been deleted since the process was started
-     * @param folder what relative paths are relative to
-     * @param owner its user and group by their numbers, {@code 0:0}
-     * @param started in seconds since 1970
+     * @param exe the path of its binary; ends in {@code (deleted)} once the file has been replaced
+     * @param sha256 the digest of the running binary, even if the file has been replaced
+     * @param version the version of that binary; empty if it reports none
+     * @param environment the environment variables that configure it
+     * @param common the variables that systemd passes to every unit; only present if drop-ins may
+     *     have been deleted since the process started
+     * @param folder the working directory
+     * @param owner the numeric user and group, such as {@code 0:0}
+     * @param started the start time in seconds since the epoch
      */
     public record RunningMember(
             long pid,
@@ -134,17 +137,20 @@ public record DiscoveredMember(
             String owner,
             double started) {
 
-        /** The folder of its data, as its configuration has it, whatever its unit says. */
+        /**
+         * Returns the data directory that the process was started with, even if its unit has
+         * changed since.
+         */
         private String dataDir(MemberConfig config) {
-            Map<String, String> told = ProcessOptionsReader.of(command, environment);
+            Map<String, String> processOptions = ProcessOptionsReader.of(command, environment);
             Function<String, Optional<String>> option =
                     config.configFile().isPresent()
                             ? config::value
-                            : name -> Optional.ofNullable(told.get(name));
+                            : name -> Optional.ofNullable(processOptions.get(name));
             return dataDir(option);
         }
 
-        /** The same of options that it may be started with next. */
+        /** Returns the data directory that these options select. */
         String dataDir(Function<String, Optional<String>> option) {
             String path =
                     option.apply("data-dir")
@@ -153,19 +159,19 @@ public record DiscoveredMember(
             return absolute(path);
         }
 
-        /** The absolute path of a file or a folder in its configuration. */
+        /** Resolves a path against the working directory of the process. */
         String absolute(String path) {
             return path.startsWith("/") ? path : folder + "/" + path;
         }
     }
 
     /**
-     * A file that was written for another minor.
+     * A file written by a configuration translation.
      *
-     * @param minor the one that the configuration was for before, such as {@code 3.7}
-     * @param to the one that it was written for then; empty in notes of early releases
-     * @param sha256 of what was written
-     * @param before what stood there; empty where there was no such file
+     * @param minor the source minor version, such as {@code 3.7}
+     * @param to the target minor version; empty in records written by early Rappel releases
+     * @param sha256 the digest of the translated content
+     * @param before the previous content; empty if the file did not exist
      */
     public record Past(
             String minor,
@@ -175,10 +181,10 @@ public record DiscoveredMember(
             Optional<String> before) {}
 
     /**
-     * A program on the disk.
+     * An installed binary.
      *
-     * @param kept earlier versions of it that lie beside it, as {@code etcd.3.7.1}
-     * @param link the link on the way to it that is turned to switch versions; empty for none
+     * @param kept the versions backed up next to it, such as {@code etcd.3.7.1}
+     * @param link the symlink in its path that selects the version, if any
      */
     public record Program(
             String path,
@@ -190,7 +196,7 @@ public record DiscoveredMember(
             kept = List.copyOf(kept);
         }
 
-        /** One that no link leads to. */
+        /** Creates a binary without a version link. */
         public Program(
                 String path,
                 String sha256,
@@ -207,7 +213,7 @@ public record DiscoveredMember(
             return version.map(MinorVersion::of).filter(minor::equals).isPresent();
         }
 
-        /** The path of another version beside the installed one. */
+        /** Returns the path of the backup of another version. */
         String beside(String version) {
             return path + "." + version;
         }
@@ -216,11 +222,12 @@ public record DiscoveredMember(
     /**
      * A data directory.
      *
-     * @param snapshot the name of the newest raft snapshot, {@code term-index.snap}; empty for none
-     * @param snapshotTime when it was written, in seconds since 1970; 0 for none
+     * @param snapshot the name of the newest raft snapshot, {@code term-index.snap}; empty if there
+     *     is none
+     * @param snapshotTime when it was written, in seconds since the epoch; 0 if there is none
      * @param dbBytes the size of the database
-     * @param freeBytes what is free on its file system
-     * @param isOpen whether the running member has its database there
+     * @param freeBytes the free space on its file system
+     * @param isOpen whether the running member uses this database
      */
     public record DataFolder(
             String path,
@@ -252,32 +259,31 @@ public record DiscoveredMember(
         past = List.copyOf(past);
     }
 
-    /** The program that runs it. */
     Supervisor supervisor() {
         return isPod() ? POD : UNIT;
     }
 
-    /** Whether a kubelet runs it. */
+    /** Whether the member is a static pod. */
     public boolean isPod() {
         return texts.stream().anyMatch(text -> text.role() == Role.MANIFEST);
     }
 
-    /** One of systemd's properties; empty text where it is not known. */
+    /** Returns a systemd property, or an empty string if it is unknown. */
     public String property(String name) {
         return properties.getOrDefault(name, "");
     }
 
-    /** The etcd on the host outside the unit. */
+    /** Returns the etcd instances on the host that run outside the unit. */
     OtherEtcdInstances elsewhere() {
         return OtherEtcdInstances.parse(property(ELSEWHERE));
     }
 
-    /** Whether systemd has such a unit at all. */
+    /** Whether systemd has loaded the unit. */
     public boolean isUnit() {
         return property("LoadState").equals("loaded");
     }
 
-    /** Whether the member runs and has said that it serves. */
+    /** Whether the process is running and systemd reports the unit as active. */
     public boolean isWell() {
         return process.isPresent()
                 && property("ActiveState").equals("active")
@@ -288,20 +294,20 @@ public record DiscoveredMember(
         return property("UnitFileState").startsWith("enabled");
     }
 
-    /** Whether it starts now, or will without anybody's doing, as while its host boots. */
+    /** Whether the unit is starting or will start by itself, for example during boot. */
     boolean isComing() {
         boolean job = !property("Job").isEmpty() && !property("Job").equals("0");
         boolean boots = property(SYSTEM).matches("initializing|starting") && startsWithHost();
         return job || boots || property("ActiveState").equals("activating");
     }
 
-    /** The version that would run after a restart; empty when no program says one. */
+    /** Returns the version that would run after a restart; empty if it is unknown. */
     public Optional<VersionNumber> installed() {
         return Optional.ofNullable(programs.get("etcd")).flatMap(Program::version);
     }
 
     /**
-     * The configuration as it stands on the disk, read as that of some minor.
+     * Parses the configuration on disk.
      *
      * @param minor the version that it is written for
      */
@@ -322,7 +328,7 @@ public record DiscoveredMember(
                 minor);
     }
 
-    /** An option's value for the installed version; empty where it has none. */
+    /** Returns the value of an option, parsed for the installed version; empty if it is not set. */
     public Optional<String> option(String name) {
         return installed()
                 .map(MinorVersion::of)
@@ -331,7 +337,7 @@ public record DiscoveredMember(
                 .filter(value -> !value.isEmpty());
     }
 
-    /** The manifest by which a kubelet runs it; empty where a unit does. */
+    /** Returns the static pod manifest; empty for a systemd unit. */
     Optional<ParsedPodManifest> manifest() {
         return texts.stream()
                 .filter(text -> text.role() == Role.MANIFEST)
@@ -340,8 +346,8 @@ public record DiscoveredMember(
     }
 
     /**
-     * The variables of the process that count. Once a file has changed since it was started, those
-     * that stand or stood in a file are of no use any more.
+     * Returns the process's environment variables that still apply. If a file has changed since the
+     * start, variables that are or were set in a file are dropped as stale.
      */
     private List<String> variables(RunningMember running) {
         if (!isOlderThanFiles()) {
@@ -399,8 +405,8 @@ public record DiscoveredMember(
     }
 
     /**
-     * The data directory of the process, or the one that the configuration names where none runs;
-     * empty when it is none of those found.
+     * Returns the data directory of the process, or the configured one if the member is stopped;
+     * empty if discovery did not find it.
      */
     public Optional<DataFolder> dataFolder(MemberConfig config) {
         Optional<String> named =
@@ -411,28 +417,28 @@ public record DiscoveredMember(
         return dataFolder(named.get());
     }
 
-    /** The data folder that was found at a path. */
+    /** Returns the discovered data directory at a path. */
     Optional<DataFolder> dataFolder(String named) {
         String path = named.replaceAll("/+$", "");
         return data.stream().filter(d -> d.path().replaceAll("/+$", "").equals(path)).findFirst();
     }
 
-    /** Whether the process runs another program than the one on the disk. */
+    /** Whether the running binary differs from the installed one. */
     public boolean runsOldProgram() {
         Program disk = programs.get("etcd");
         return disk != null && process.isPresent() && !disk.sha256().equals(process.get().sha256());
     }
 
     /**
-     * Whether what was configured for another minor was kept, to come back with it.
+     * Whether the configuration for {@code minor} was saved and can be restored.
      *
-     * @param now the one that it is configured for
+     * @param now the minor version that the member is currently configured for
      */
     public boolean isKeptFor(MinorVersion minor, MinorVersion now) {
         return !PreviousMinorConfig.written(this, now, minor).isEmpty();
     }
 
-    /** The files that changed after the process was started, which has not read them since. */
+    /** Returns the files that changed after the process started. */
     List<String> newer() {
         return process.stream()
                 .flatMap(p -> texts.stream().filter(t -> t.changed() > p.started()))
@@ -441,23 +447,23 @@ public record DiscoveredMember(
                 .toList();
     }
 
-    /** The scripts that start it, and what they read. */
+    /** Returns the wrapper scripts that start the member, and the files that they read. */
     List<String> scripts() {
         return texts.stream().filter(t -> t.role() == Role.SCRIPT).map(FoundText::path).toList();
     }
 
     /** Whether the process was started before its configuration last changed. */
     public boolean runsOldConfig() {
-        return isOlderThanFiles() || hasLeftovers();
+        return isOlderThanFiles() || hasRemovedSettings();
     }
 
-    private boolean hasLeftovers() {
+    private boolean hasRemovedSettings() {
         Optional<String> program = Optional.ofNullable(programs.get("etcd")).map(Program::path);
         return process.flatMap(RunningMember::common)
                 .flatMap(common ->
                         RestartHindrances.minor(this)
                                 .map(this::config)
-                                // A script may be called etcd, too.
+                                // A wrapper script may also be named etcd.
                                 .filter(config ->
                                         program.filter(config.program()::equals).isPresent())
                                 .filter(config -> UnappliedConfigCheck.in(config, common)))
@@ -495,7 +501,7 @@ public record DiscoveredMember(
                 past);
     }
 
-    /** The same with other files: as it will be. */
+    /** Returns a copy with other configuration files, for planning. */
     DiscoveredMember withTexts(List<FoundText> now) {
         return new DiscoveredMember(
                 unit,
@@ -518,9 +524,9 @@ public record DiscoveredMember(
                 past);
     }
 
-    /** The same with other programs: as it will be. */
+    /** Returns a copy with other installed and staged binaries, for planning. */
     DiscoveredMember withPrograms(
-            Map<String, Program> now, Map<String, Map<String, String>> ready) {
+            Map<String, Program> now, Map<String, Map<String, String>> newStaged) {
         return new DiscoveredMember(
                 unit,
                 properties,
@@ -532,7 +538,7 @@ public record DiscoveredMember(
                 fixed,
                 barred,
                 home,
-                ready,
+                newStaged,
                 arch,
                 node,
                 machine,

@@ -2,15 +2,15 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.Change;
 
-/** Something on one host that stands in the way, and what to do about it. */
+/** A problem on one host that blocks a change, and its remedy. */
 public record HostProblem(String what, String help) {
-    /** Both, for one line. */
+    /** Returns the problem and the remedy on one line. */
     @Override
     public String toString() {
         return what + "; " + help;
     }
 
-    /** Blocks a task that cannot be done because of it. */
+    /** Converts the problem to a blocked change. */
     public <S> Change.Blocked<S> blocked() {
         return new Change.Blocked<>(what, help);
     }

@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Images of etcd, of which a static pod's manifest names one. */
+/** Replaces the etcd image in a static pod manifest. */
 final class ImageReplacement implements ProgramReplacement {
-    private static final Duration DEADLINE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** The end of the tags that Kubernetes gives to its images of etcd. */
-    private static final String BUILD = "-0";
+    /** The tag suffix of the etcd images published by Kubernetes. */
+    private static final String TAG_SUFFIX = "-0";
 
     @Override
     public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call)
@@ -30,9 +30,11 @@ final class ImageReplacement implements ProgramReplacement {
         if (image.isEmpty() && ArchiveVersionReader.isMinor(version)) {
             throw Failure.of(
                             Failure.Kind.INVALID,
-                            "which image of etcd " + version + " to run is not said")
+                            "cannot choose an image for etcd "
+                                    + version
+                                    + " without a patch version")
                     .help(
-                            "say the patch, as -e etcd_target="
+                            "specify the full version, such as -e etcd_target="
                                     + version
                                     + ".17, or the image: -e etcd_image=NAME:TAG");
         }
@@ -42,7 +44,10 @@ final class ImageReplacement implements ProgramReplacement {
                         .orElse(BinaryModule.plain(version));
         String name =
                 image.orElseGet(() ->
-                        installed(member).replaceFirst(":[^:/]*$", "") + ":" + written + BUILD);
+                        installed(member).replaceFirst(":[^:/]*$", "")
+                                + ":"
+                                + written
+                                + TAG_SUFFIX);
         return new BinaryState(member, written, Map.of("etcd", name), false);
     }
 
@@ -57,10 +62,10 @@ final class ImageReplacement implements ProgramReplacement {
         String archive = "";
         if (call.contents().get("image_archive") instanceof FileContent.Local local) {
             archive = BinaryModule.FOLDER + "/image.tar";
-            steps.add(MemberScripts.run("folder.sh", DEADLINE, BinaryModule.FOLDER));
+            steps.add(MemberScripts.run("folder.sh", TIMEOUT, BinaryModule.FOLDER));
             steps.add(new Step.Put(new Upload(local, archive, "600", Optional.of("root:root"))));
         }
-        steps.add(MemberScripts.pod("image.sh", DEADLINE, image, archive));
+        steps.add(MemberScripts.pod("image.sh", TIMEOUT, image, archive));
         return Act.quiet(
                 Act.Kind.CREATE,
                 image,
@@ -68,7 +73,7 @@ final class ImageReplacement implements ProgramReplacement {
                 steps.toArray(Step[]::new));
     }
 
-    /** The kubelet removes images that nothing runs once the disk fills up. */
+    /** Does nothing: the kubelet garbage-collects unused images when the disk fills up. */
     @Override
     public List<Step> unstage(Act staged) {
         return List.of();
@@ -86,7 +91,9 @@ final class ImageReplacement implements ProgramReplacement {
                 .detailing(Map.of("image", image));
     }
 
-    /** The wanted one, or the one of before that is still there. */
+    /**
+     * Returns the requested image or, in a rollback, the previous image that is still on the host.
+     */
     private static String image(BinaryState state) {
         String wanted = Objects.requireNonNull(state.wanted().get("etcd"));
         return wanted.isEmpty() ? Objects.requireNonNull(state.staged().get("etcd")) : wanted;

@@ -18,9 +18,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The programs of a release on this machine, taken out of their archive once and kept by its hash.
+ * The binaries of a release on the control machine, extracted once and cached by the archive's
+ * digest.
  *
- * @param programs by name: etcd, etcdctl and, from 3.5 on, etcdutl
+ * @param programs the binaries by name: etcd, etcdctl and, since 3.5, etcdutl
  */
 record LocalRelease(Map<String, FileContent.Local> programs) {
     static final List<String> NAMES = List.of("etcd", "etcdctl", "etcdutl");
@@ -29,20 +30,20 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
         programs = Map.copyOf(programs);
     }
 
-    /** The programs of an archive, whose hash was worked out before. */
+    /** Returns the binaries of an archive, extracting them unless they are cached. */
     static LocalRelease of(FileContent.Local archive) throws Failure {
         return of(archive, cache());
     }
 
     static LocalRelease of(FileContent.Local archive, Path cache) throws Failure {
-        Path folder = cache.resolve(archive.sha256());
+        Path directory = cache.resolve(archive.sha256());
         try {
-            if (!Files.isDirectory(folder)) {
-                unpack(archive, cache, folder);
+            if (!Files.isDirectory(directory)) {
+                unpack(archive, cache, directory);
             }
             Map<String, FileContent.Local> programs = new HashMap<>();
             for (String name : NAMES) {
-                Path file = folder.resolve(name);
+                Path file = directory.resolve(name);
                 if (Files.isRegularFile(file)) {
                     // The unpacked file may have been changed since.
                     programs.put(
@@ -58,44 +59,45 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
         }
     }
 
-    /** The path of a program once {@link #of} took it out. */
+    /** Returns the path to which {@link #of} extracts a binary. */
     static Path place(FileContent.Local archive, String name) {
         return cache().resolve(archive.sha256()).resolve(name);
     }
 
-    private static void unpack(FileContent.Local archive, Path cache, Path folder)
+    private static void unpack(FileContent.Local archive, Path cache, Path directory)
             throws IOException, Failure {
         Files.createDirectories(cache);
-        Path fresh = Files.createTempDirectory(cache, "new-");
+        Path temporary = Files.createTempDirectory(cache, "new-");
         try {
-            Set<String> found = ReleaseTarReader.extract(archive.file(), Set.copyOf(NAMES), fresh);
+            Set<String> found =
+                    ReleaseTarReader.extract(archive.file(), Set.copyOf(NAMES), temporary);
             if (!found.contains("etcd")) {
-                throw unreadable(archive.file(), "there is no etcd in it");
+                throw unreadable(archive.file(), "it contains no etcd binary");
             }
-            Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, directory, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileAlreadyExistsException | DirectoryNotEmptyException _) {
-            // Somebody else was quicker; both took out the same.
+            // Another process extracted the same archive first.
         } finally {
-            remove(fresh);
+            remove(temporary);
         }
     }
 
-    private static void remove(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    private static void remove(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return;
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 Files.deleteIfExists(file);
             }
         }
-        Files.deleteIfExists(folder);
+        Files.deleteIfExists(directory);
     }
 
     static Failure unreadable(Path archive, String why) {
-        return Failure.of(Failure.Kind.INVALID, archive + " is not a release of etcd")
+        return Failure.of(Failure.Kind.INVALID, archive + " is not an etcd release")
                 .why(why)
-                .help("give the etcd-v….tar.gz as etcd publishes it");
+                .help("use the official etcd-v….tar.gz");
     }
 
     static Path cache() {

@@ -5,16 +5,16 @@ import dev.rappel.engine.text.Failure;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The releases that this command uses, each taken out of its archive and hashed once. */
+/** The releases used by this command, each extracted and hashed once. */
 public final class LocalReleaseCache {
-    private final Map<String, LocalRelease> known = new HashMap<>();
+    private final Map<String, LocalRelease> byDigest = new HashMap<>();
 
-    /** The programs of an archive; who comes while it is being taken out waits. */
+    /** Returns the binaries of an archive. Concurrent callers wait for the extraction. */
     synchronized LocalRelease of(FileContent.Local archive) throws Failure {
-        LocalRelease release = known.get(archive.sha256());
+        LocalRelease release = byDigest.get(archive.sha256());
         if (release == null) {
             release = LocalRelease.of(archive);
-            known.put(archive.sha256(), release);
+            byDigest.put(archive.sha256(), release);
         }
         return release;
     }

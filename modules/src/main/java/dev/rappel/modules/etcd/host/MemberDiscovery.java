@@ -28,33 +28,34 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Asks a host for its member: one script, one round trip. */
+/** Discovers the member on a host with one script, in one round trip. */
 public final class MemberDiscovery {
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final Duration AGE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration MAX_RESULT_AGE = Duration.ofSeconds(5);
     private static final long KIB = 1024;
-    private static final double HUNDREDTHS = 100;
-    private static final Map<String, String> TEXTS = new ConcurrentHashMap<>();
+    private static final double TICKS_PER_SECOND = 100;
+    private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
 
     private final ProgramVersionCache digests;
 
     /**
-     * @param digests what is known of files already, and gets what is learnt
+     * @param digests the cache of binary digests and versions, which discovery reads and updates
      */
     public MemberDiscovery(ProgramVersionCache digests) {
         this.digests = digests;
     }
 
     /**
-     * The question; an answer that was got just before, and nothing done since, does as well.
+     * Returns the discovery script. A recent result may be reused if the host has not been changed
+     * since.
      *
-     * @param unit the unit's name, with or without {@code .service}
+     * @param unit the unit name, with or without {@code .service}
      */
     public Script ask(String unit) {
-        return ask(unit, AGE);
+        return ask(unit, MAX_RESULT_AGE);
     }
 
-    /** The same as of now: asked before a change begins. */
+    /** Like {@link #ask}, but never reuses a result. Used right before a change. */
     public Script askNow(String unit) {
         return ask(unit, Duration.ZERO);
     }
@@ -66,33 +67,36 @@ public final class MemberDiscovery {
                                 + text("pod.sh")
                                 + UnreadUnitFiles.SCRIPT
                                 + text("discover.sh"),
-                        DEADLINE,
+                        TIMEOUT,
                         new Value.Text(fullName(unit)),
                         new Value.Text(digests.text()))
                 .having(new Script.Impact.Shared("etcd as " + fullName(unit), age));
     }
 
-    /** A unit's name with its ending. */
+    /** Appends {@code .service} to a unit name that lacks it. */
     public static String fullName(String unit) {
         return unit.endsWith(".service") ? unit : unit + ".service";
     }
 
-    /** A script that lies beside these classes; read once. */
+    /** Returns the cached content of a script resource of this package. */
     static String text(String resource) {
-        return TEXTS.computeIfAbsent(
+        return SCRIPTS.computeIfAbsent(
                 resource, file -> ScriptFactory.text(MemberDiscovery.class, file));
     }
 
-    /** Asks a host. */
+    /** Runs discovery on a host. */
     public DiscoveredMember on(HostAccess host, String unit) throws Failure, InterruptedException {
         return answer(unit, host.run(ask(unit)));
     }
 
-    /** The answer to {@link #ask}. */
+    /** Parses the result of {@link #ask}. */
     public DiscoveredMember answer(String unit, ScriptResult reply) throws Failure {
         if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "the member cannot be looked at")
-                    .why(reply.err().isBlank() ? "status " + reply.status() : reply.err().strip())
+            throw Failure.of(Failure.Kind.FAILED, "cannot inspect the member")
+                    .why(
+                            reply.err().isBlank()
+                                    ? "exit status " + reply.status()
+                                    : reply.err().strip())
                     .help(
                             "the host needs systemd and coreutils; try `systemctl show "
                                     + unit
@@ -102,9 +106,9 @@ public final class MemberDiscovery {
     }
 
     /**
-     * Parses the output of {@code discover.sh} and {@code pod.sh}. Each line is a keyword followed by
-     * space-separated fields; only the last field may contain spaces. Times are seconds since the
-     * epoch, {@code -} means none, and keywords marked {@code +} may repeat.
+     * Parses the output of {@code discover.sh} and {@code pod.sh}. Each line is a keyword followed
+     * by space-separated fields; only the last field may contain spaces. Times are seconds since
+     * the epoch, {@code -} means none, and keywords marked {@code +} may repeat.
      *
      * <pre>
      * user UID, arch NAME       the script's user; uname -m
@@ -149,12 +153,12 @@ public final class MemberDiscovery {
      * <p>For a static pod, the image name replaces the SHA-256 and the path of a binary.
      */
     private static final class Answer {
-        private final Map<String, String> said = new HashMap<>();
+        private final Map<String, String> values = new HashMap<>();
         private final List<FoundText> texts = new ArrayList<>();
         private final Map<String, Program> programs = new HashMap<>();
         private final List<String[]> data = new ArrayList<>();
         private final List<Past> past = new ArrayList<>();
-        private final Map<String, String> went = new HashMap<>();
+        private final Map<String, String> translationTargets = new HashMap<>();
         private final Map<String, Long> room = new HashMap<>();
         private final Map<String, Long> free = new HashMap<>();
         private final Map<String, Map<String, String>> staged = new HashMap<>();
@@ -167,14 +171,14 @@ public final class MemberDiscovery {
                     .forEach(line -> {
                         int space = line.indexOf(' ');
                         if (space > 0) {
-                            take(line.substring(0, space), line.substring(space + 1));
+                            parseLine(line.substring(0, space), line.substring(space + 1));
                         }
                     });
         }
 
-        /** The last part may have spaces in it: it is a path. */
-        private void take(String word, String rest) {
-            switch (word) {
+        /** Parses one line. The last field may be a path that contains spaces. */
+        private void parseLine(String keyword, String rest) {
+            switch (keyword) {
                 case "text" -> text(rest.split(" ", 4));
                 case "link" -> {
                     String[] part = rest.split(" ", 3);
@@ -191,8 +195,8 @@ public final class MemberDiscovery {
                             part[0],
                             new Program(
                                     part[4],
-                                    known(part[1]),
-                                    VersionNumber.parse(known(part[2])),
+                                    dashToEmpty(part[1]),
+                                    VersionNumber.parse(dashToEmpty(part[2])),
                                     versions(part[3])));
                 }
                 case "turn" -> {
@@ -210,11 +214,11 @@ public final class MemberDiscovery {
                 case "past" -> past(rest.split(" ", 4));
                 case "went" -> {
                     String[] part = rest.split(" ", 2);
-                    went.put(part[0], part[1]);
+                    translationTargets.put(part[0], part[1]);
                 }
                 case "show", "cmdline", "environ", "common", "other", "down", "elsewhere" ->
-                        said.merge(word, rest, (x, y) -> x + "\n" + y);
-                default -> said.put(word, rest);
+                        values.merge(keyword, rest, (x, y) -> x + "\n" + y);
+                default -> values.put(keyword, rest);
             }
         }
 
@@ -238,30 +242,31 @@ public final class MemberDiscovery {
                     new FoundText(
                             role,
                             part[3],
-                            plain(part[2]),
+                            decodeBase64(part[2]),
                             stat[0],
                             stat[1],
                             Math.max(number(stat[2]), number(stat[3]))));
         }
 
-        /** The last one of a file counts. */
+        /** A later record for the same file replaces an earlier one. */
         private void past(String[] part) {
             Optional<String> before =
                     part[2].equals("-")
                             ? Optional.empty()
-                            : Optional.of(plain(part[2].substring(1)));
+                            : Optional.of(decodeBase64(part[2].substring(1)));
             past.removeIf(p -> p.minor().equals(part[0]) && p.path().equals(part[3]));
             Optional<MinorVersion> to =
-                    Optional.ofNullable(went.get(part[0])).flatMap(MinorVersion::parse);
+                    Optional.ofNullable(translationTargets.get(part[0]))
+                            .flatMap(MinorVersion::parse);
             past.add(new Past(part[0], to, part[3], part[1], before));
         }
 
-        private List<DataFolder> folders() {
+        private List<DataFolder> dataDirectories() {
             return data.stream()
                     .map(part ->
                             new DataFolder(
                                     part[4],
-                                    known(part[0]),
+                                    dashToEmpty(part[0]),
                                     number(part[1]),
                                     (long) number(part[2]),
                                     free.getOrDefault(part[4], 0L),
@@ -275,24 +280,24 @@ public final class MemberDiscovery {
                     .toList();
         }
 
-        private static String known(String word) {
-            return word.equals("-") ? "" : word;
+        private static String dashToEmpty(String keyword) {
+            return keyword.equals("-") ? "" : keyword;
         }
 
         DiscoveredMember member(String unit) {
             Map<String, String> properties = new HashMap<>();
-            said("show")
+            value("show")
                     .lines()
                     .filter(line -> line.contains("="))
                     .forEach(line ->
                             properties.put(
                                     line.substring(0, line.indexOf('=')),
                                     line.substring(line.indexOf('=') + 1)));
-            properties.put(DiscoveredMember.SYSTEM, said("system"));
-            properties.put(DiscoveredMember.DEPENDENTS, said("down"));
-            properties.put(DiscoveredMember.ELSEWHERE, said("elsewhere"));
-            properties.put(DiscoveredMember.MISSING_ETCDUTL, said("missing_etcdutl"));
-            // A unit may be asked for by another name of it.
+            properties.put(DiscoveredMember.SYSTEM, value("system"));
+            properties.put(DiscoveredMember.DEPENDENTS, value("down"));
+            properties.put(DiscoveredMember.ELSEWHERE, value("elsewhere"));
+            properties.put(DiscoveredMember.MISSING_ETCDUTL, value("missing_etcdutl"));
+            // The requested name may be an alias.
             String id = properties.getOrDefault("Id", "");
             return new DiscoveredMember(
                     id.isEmpty() ? unit : id,
@@ -300,47 +305,47 @@ public final class MemberDiscovery {
                     texts,
                     process(),
                     programs,
-                    folders(),
+                    dataDirectories(),
                     room,
-                    Optional.ofNullable(said.get("fixed")),
-                    Optional.ofNullable(said.get("barred")),
-                    Optional.ofNullable(said.get("home")),
+                    Optional.ofNullable(values.get("fixed")),
+                    Optional.ofNullable(values.get("barred")),
+                    Optional.ofNullable(values.get("home")),
                     staged,
-                    said("arch"),
-                    said("node"),
-                    said("machine"),
-                    number(said("clock")),
-                    said("user").equals("0"),
-                    said("other").lines().distinct().toList(),
+                    value("arch"),
+                    value("node"),
+                    value("machine"),
+                    number(value("clock")),
+                    value("user").equals("0"),
+                    value("other").lines().distinct().toList(),
                     past);
         }
 
         private Optional<RunningMember> process() {
-            if (said("pid").isEmpty()) {
+            if (value("pid").isEmpty()) {
                 return Optional.empty();
             }
-            // The age is in whole hundredths, and rather too high by one.
-            double started = number(said("clock")) - (number(said("age")) - 1) / HUNDREDTHS;
+            // The age is in hundredths of a second and may be one too high.
+            double started = number(value("clock")) - (number(value("age")) - 1) / TICKS_PER_SECOND;
             return Optional.of(
                     new RunningMember(
-                            Long.parseLong(said("pid")),
-                            said("exe"),
-                            said("exe_sha"),
-                            VersionNumber.parse(said("exe_version")),
-                            said("cmdline").lines().toList(),
-                            said("environ").lines().toList(),
-                            Optional.of(said("common").lines().toList())
-                                    .filter(_ -> number(said("dropped")) > started),
-                            said("cwd"),
-                            said("owner"),
+                            Long.parseLong(value("pid")),
+                            value("exe"),
+                            value("exe_sha"),
+                            VersionNumber.parse(value("exe_version")),
+                            value("cmdline").lines().toList(),
+                            value("environ").lines().toList(),
+                            Optional.of(value("common").lines().toList())
+                                    .filter(_ -> number(value("dropped")) > started),
+                            value("cwd"),
+                            value("owner"),
                             started));
         }
 
-        private String said(String name) {
-            return said.getOrDefault(name, "");
+        private String value(String name) {
+            return values.getOrDefault(name, "");
         }
 
-        private static String plain(String base64) {
+        private static String decodeBase64(String base64) {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
         }
 

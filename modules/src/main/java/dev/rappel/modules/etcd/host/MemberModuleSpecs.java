@@ -4,7 +4,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
 
-/** The declarations of the modules for etcd on one host. */
+/** The specs of the etcd modules that act on one host. */
 public final class MemberModuleSpecs {
     private MemberModuleSpecs() {}
 
@@ -13,14 +13,14 @@ public final class MemberModuleSpecs {
                             "etcd.config",
                             ConfigTranslationArguments.class,
                             """
-                            The member's configuration is fit for another minor version: unit, drop-ins, \
-                            EnvironmentFile and configuration file, whichever there are. Options that the other \
-                            version names differently are renamed, options that it does not know are left out, \
-                            defaults that differ are said; what would be lost with harm is refused. The new \
-                            program itself proves the options where it lies ready on the host.\
+                            Translates the member's configuration for another minor version: unit, drop-ins, \
+                            EnvironmentFile and configuration file. Renames options, removes those that the \
+                            target version does not support, and sets changed defaults explicitly. Refuses \
+                            if dropping an option would be harmful. If the new binary is staged on the host, \
+                            it validates the result.\
                             """,
                             """
-                            - name: The configuration is one for 3.6
+                            - name: Translate the configuration for 3.6
                               etcd.config:
                                 from: 3.7
                                 to: 3.6.14
@@ -29,19 +29,18 @@ public final class MemberModuleSpecs {
                             new DeclaredOutput(
                                     "config_file",
                                     ValueType.Simple.TEXT,
-                                    "The configuration file that the member is given; empty for"
-                                            + " none."));
+                                    "The member's configuration file; empty if it uses none."));
 
     public static final ModuleSpec<BinaryArguments> BINARY =
             ModuleSpec.of(
                             "etcd.binary",
                             BinaryArguments.class,
                             """
-                            etcd, etcdctl and etcdutl of this release lie ready on the host, or are the installed \
-                            ones. They are sent by content and proven to run on the host before anything is \
-                            replaced; they are replaced by an atomic rename and the old ones stay beside them, as \
-                            `etcd.3.7.1`. A missing etcdutl is installed beside etcd, except by a downgrade. \
-                            The running member goes on with the old program until `etcd.start`.\
+                            Stages or installs etcd, etcdctl and etcdutl from a release. The binaries are \
+                            uploaded, verified by checksum and test-run on the host before anything is \
+                            replaced. Each is replaced by an atomic rename, and the old one is kept next to \
+                            it, such as `etcd.3.7.1`. A missing etcdutl is installed next to etcd, except in \
+                            a downgrade. The member keeps running the old binary until `etcd.start`.\
                             """,
                             """
                             - name: etcd 3.6.14 is installed
@@ -51,45 +50,42 @@ public final class MemberModuleSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "path", ValueType.Simple.TEXT, "Where etcd is installed."),
+                                    "path", ValueType.Simple.TEXT, "The path of the etcd binary."),
                             new DeclaredOutput(
-                                    "installed",
-                                    ValueType.Simple.TEXT,
-                                    "The version installed there."),
+                                    "installed", ValueType.Simple.TEXT, "The installed version."),
                             new DeclaredOutput(
                                     "shared",
                                     new ValueType.Items(ValueType.Simple.TEXT),
-                                    "Other units that run the same program."));
+                                    "Other units that run the same binary."));
 
     public static final ModuleSpec<MemberRestartArguments> START =
             ModuleSpec.of(
                             "etcd.start",
                             MemberRestartArguments.class,
                             """
-                            The member runs the program and the configuration that are on the disk, and serves. It \
-                            is restarted exactly when its process differs from the disk, or started when it does \
-                            not run. Right before it is stopped the cluster is asked whether it can spare the \
-                            member; one that leads hands leadership over first. When the new process does not \
-                            serve, the reason is read from its journal. Services of the host that require the \
-                            member are stopped with it, and run again before the task is done.\
+                            Ensures that the member is serving with the binary and configuration on disk. \
+                            Restarts it only if either has changed, and starts it if it is stopped. Right \
+                            before the stop, the guard checks that the cluster keeps its quorum and \
+                            transfers leadership. If the new process does not serve, the reason is read from \
+                            its journal. Services that require the member are stopped with it and started \
+                            again before the task ends.\
                             """,
                             """
-                            - name: The member runs what is installed
+                            - name: Restart the member if it has changed
                               etcd.start:
                                 deadline: 5m
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "version", ValueType.Simple.TEXT, "The version that runs."),
+                                    "version", ValueType.Simple.TEXT, "The running version."),
                             new DeclaredOutput(
                                     "fresh",
                                     ValueType.Simple.BOOL,
-                                    "Whether the process is well and what is on the disk."),
+                                    "Whether the member is running with the binary and configuration that are on disk."),
                             new DeclaredOutput(
                                     "hindrance",
                                     ValueType.Simple.TEXT,
-                                    "Why it must not be restarted with what is on the disk; empty"
-                                            + " where it may, or needs no restart."),
+                                    "Why the member must not be restarted with the files on disk; empty if a restart is safe or not needed."),
                             new DeclaredOutput(
-                                    "pid", ValueType.Simple.WHOLE, "The member's process."));
+                                    "pid", ValueType.Simple.WHOLE, "The member's process ID."));
 }

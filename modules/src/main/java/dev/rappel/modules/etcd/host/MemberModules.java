@@ -4,12 +4,9 @@ import dev.rappel.engine.module.ModuleRegistration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The modules for etcd that change one host, and what they know of hosts and releases. */
+/** Registers the etcd modules that change one host, and holds their shared caches. */
 public final class MemberModules {
-    /**
-     * The knowledge that all of them share; most commands do nothing with etcd, and need not read
-     * it.
-     */
+    /** The shared caches. Loaded lazily, because most commands do not involve etcd. */
     private record Known(ProgramVersionCache digests, LocalReleaseCache releases) {
         static Known read() {
             return new Known(ProgramVersionCache.kept(), new LocalReleaseCache());
@@ -18,46 +15,48 @@ public final class MemberModules {
 
     private @Nullable Known read;
 
-    private synchronized Known known() {
-        Known known = read;
-        if (known == null) {
-            known = Known.read();
-            read = known;
+    private synchronized Known caches() {
+        Known loaded = read;
+        if (loaded == null) {
+            loaded = Known.read();
+            read = loaded;
         }
-        return known;
+        return loaded;
     }
 
     public List<ModuleRegistration> modules() {
         return List.of(
                 new ModuleRegistration(
                         MemberModuleSpecs.BINARY,
-                        () -> new BinaryModule(known().digests(), known().releases())),
+                        () -> new BinaryModule(caches().digests(), caches().releases())),
                 new ModuleRegistration(
                         MemberModuleSpecs.CONFIG,
-                        () -> new ConfigTranslationModule(known().digests())),
+                        () -> new ConfigTranslationModule(caches().digests())),
                 new ModuleRegistration(
-                        MemberModuleSpecs.START, () -> new MemberRestartModule(known().digests())),
+                        MemberModuleSpecs.START, () -> new MemberRestartModule(caches().digests())),
                 new ModuleRegistration(
-                        MemberStopModule.SPEC, () -> new MemberStopModule(known().digests())),
+                        MemberStopModule.SPEC, () -> new MemberStopModule(caches().digests())),
                 new ModuleRegistration(
-                        OptionsModule.SPEC, () -> new OptionsModule(known().digests())),
+                        OptionsModule.SPEC, () -> new OptionsModule(caches().digests())),
                 new ModuleRegistration(
-                        CleanUpModule.SPEC, () -> new CleanUpModule(known().digests())),
+                        CleanUpModule.SPEC, () -> new CleanUpModule(caches().digests())),
                 new ModuleRegistration(
-                        MemberRebootModule.SPEC, () -> new MemberRebootModule(known().digests())));
+                        MemberRebootModule.SPEC, () -> new MemberRebootModule(caches().digests())));
     }
 
-    /** Starts members, for tasks that do more than that. */
+    /**
+     * Returns the {@code etcd.start} module, for modules that start a member as one of their steps.
+     */
     public MemberRestartModule start() {
-        return new MemberRestartModule(known().digests());
+        return new MemberRestartModule(caches().digests());
     }
 
-    /** Asks hosts for their members, and remembers what their programs are. */
+    /** Returns a discovery that uses the shared cache of binary versions. */
     public MemberDiscovery discovery() {
-        return new MemberDiscovery(known().digests());
+        return new MemberDiscovery(caches().digests());
     }
 
     public LocalReleaseCache releases() {
-        return known().releases();
+        return caches().releases();
     }
 }

@@ -15,18 +15,16 @@ import java.util.Optional;
 public record MemberRebootArguments(
         @FlattenedRecord RebootArguments reboot,
         @Doc(
-                        "How long to wait for another member that is not well before this host is left"
-                                + " as it is. Where it is not given: 20 seconds.")
+                        "How long to wait for an unhealthy peer to recover before refusing the reboot. Default: 20 seconds.")
                 @DefaultFromVariable("etcd_quorum_timeout")
                 @ExampleValue("2m")
                 Optional<Duration> quorumTimeout,
         @Doc(
-                        "The alarms that there may be once the member serves, as the result of etcd.health"
-                                + " has them. Where it is not given: those that there were right before.")
+                        "The alarms to tolerate once the member is serving, as returned by etcd.health. Default: those active right before the reboot.")
                 @ExampleValue("\"{{health.alarms}}\"")
                 Optional<String> alarms,
         @Doc(
-                        "Reboot although neither `/etc/fstab` nor a mount unit is seen to mount the member's data at boot.")
+                        "Reboot even if neither `/etc/fstab` nor a mount unit appears to mount the member's data at boot.")
                 @DefaultFromVariable("etcd_assume_mounted")
                 @DefaultValue("false")
                 @ExampleValue("true")
@@ -34,7 +32,7 @@ public record MemberRebootArguments(
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
 
-    /** The same for the member alone, which a reboot restarts whether anything differs or not. */
+    /** Returns the equivalent {@code etcd.start} arguments. A reboot always restarts the member. */
     MemberRestartArguments start() {
         return new MemberRestartArguments(
                 Optional.empty(), false, true, quorumTimeout, alarms, access);

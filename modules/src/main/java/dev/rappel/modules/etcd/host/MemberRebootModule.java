@@ -25,15 +25,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reboots a member's host: {@code reboot} does it, and {@code etcd.start} says whether the member
- * may be away, whether it will start with what is on the disk, and whether it serves again.
+ * Reboots a member's host. Delegates the reboot to {@code reboot}, and the quorum check, the
+ * startup checks and the wait for the member to {@code etcd.start}.
  */
 public final class MemberRebootModule
         implements Module<MemberRebootArguments, MemberRebootModule.State> {
     /**
      * The host and its member.
      *
-     * @param loss why the member's data would not outlive the host's boot
+     * @param loss why the member's data would not survive a reboot
      */
     public record State(BootState host, RestartNeed member, Optional<HostProblem> loss) {}
 
@@ -42,10 +42,10 @@ public final class MemberRebootModule
                             "etcd.reboot",
                             MemberRebootArguments.class,
                             """
-                            The host of a member is rebooted, as `reboot` does it. Right before, the cluster is \
-                            asked whether it can spare the member; one that leads hands leadership over first. \
-                            The task is done once the member serves again. Nothing is rebooted where the member \
-                            would not start with the host, or not with what is on its disk.\
+                            Reboots a member's host, like `reboot`. Right before, the guard checks that the \
+                            cluster keeps its quorum and transfers leadership. The task ends once the member \
+                            is serving again. Refuses to reboot if the member is not enabled at boot, or \
+                            would not start with the files on disk.\
                             """,
                             """
                             - name: Boot the new kernel
@@ -128,11 +128,12 @@ public final class MemberRebootModule
         return switch (start.diff(state.member(), member(call))) {
             case Change.Blocked<RestartNeed>(String why, String help, Change.Lifted lifted) ->
                     new Change.Blocked<>(why, help, lifted);
-            case Change.None<RestartNeed> _ -> throw new IllegalStateException("it always starts");
+            case Change.None<RestartNeed> _ ->
+                    throw new IllegalStateException("etcd.start with `always` planned no change");
             case Change.Some<RestartNeed> _ when !member.startsWithHost() ->
                     new Change.Blocked<>(
-                            member.unit() + " does not start with its host",
-                            "run `systemctl enable " + member.unit() + "` there",
+                            member.unit() + " is not enabled to start at boot",
+                            "run `systemctl enable " + member.unit() + "` on that host",
                             Change.Lifted.BY_ACTS);
             case Change.Some<RestartNeed> starts -> {
                 PlannedMemberStart effect = PlannedMemberStart.of(starts.acts().getFirst());
@@ -159,10 +160,10 @@ public final class MemberRebootModule
         if (!act.disrupts()) {
             return reboot.act(host, host(call), act);
         }
-        Predicate<MemberAlarm> known = MemberRestartModule.known(host, member(call));
-        Value.Fields given = reboot.act(host, host(call), act);
-        MemberRestartModule.awaitService(host, member(call), act, known);
-        return given;
+        Predicate<MemberAlarm> toleratedAlarms = MemberRestartModule.known(host, member(call));
+        Value.Fields result = reboot.act(host, host(call), act);
+        MemberRestartModule.awaitService(host, member(call), act, toleratedAlarms);
+        return result;
     }
 
     @Override
@@ -171,7 +172,7 @@ public final class MemberRebootModule
         return RebootModule.UNDO;
     }
 
-    /** The member's process, by which a later one is told from it. */
+    /** Identifies the member's process, so that a restart can be detected. */
     @Override
     public Optional<String> process(State state, ModuleCall<MemberRebootArguments> call) {
         return start.process(state.member(), member(call));
@@ -188,7 +189,7 @@ public final class MemberRebootModule
         return start.guard(host, member(call), act);
     }
 
-    /** The way back leaves the host as it is. */
+    /** A rollback does not reboot the host, so it needs no guard. */
     @Override
     public GuardVerdict guardUndo(
             HostAccess host, ModuleCall<MemberRebootArguments> call, Act act) {

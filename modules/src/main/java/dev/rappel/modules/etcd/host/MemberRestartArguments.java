@@ -13,43 +13,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Arguments of {@code etcd.start}; the access to the members is for the guard. */
+/** Arguments of {@code etcd.start}; the guard connects to the members with {@code access}. */
 public record MemberRestartArguments(
         @Doc(
-                        "How long the member may take to stop, and again to serve: a member with much"
-                                + " data, or one that gets a snapshot from its leader, takes long."
-                                + " Where it is not given: 3 minutes each, or the unit's own"
-                                + " TimeoutStopSec and TimeoutStartSec where they are longer; 30"
-                                + " minutes for infinity.")
+                        "How long the member may take to stop, and how long to start serving. Raise it for a large database, or a member that needs a snapshot from the leader. Default: 3 minutes each, or the unit's TimeoutStopSec and TimeoutStartSec if longer; 30 minutes if those are infinity.")
                 @DefaultFromVariable("etcd_start_deadline")
                 @ExampleValue("15m")
                 Optional<Duration> deadline,
-        @Doc("`true`: the member is only looked at; the result tells whether it is `fresh`.")
+        @Doc("`true`: only inspect the member; the result reports whether it is `fresh`.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean readOnly,
-        @Doc("`true`: the member is restarted once by this task, also when nothing differs.")
+        @Doc("`true`: restart the member once even if nothing has changed.")
                 @DefaultValue("false")
                 @ExampleValue("true")
                 boolean always,
         @Doc(
-                        "How long to wait for another member that is not well before this one is left"
-                                + " as it is. Where it is not given: 20 seconds.")
+                        "How long to wait for an unhealthy peer to recover before refusing the restart. Default: 20 seconds.")
                 @DefaultFromVariable("etcd_quorum_timeout")
                 @ExampleValue("2m")
                 Optional<Duration> quorumTimeout,
         @Doc(
-                        "The alarms that there may be once the member serves, as the result of etcd.health"
-                                + " has them. With any other one before it nothing is restarted, and after it"
-                                + " that is a failure. Where it is not given: those that there were right"
-                                + " before.")
+                        "The alarms to tolerate, as returned by etcd.health. Any other alarm blocks the restart, or fails the task if it appears afterwards. Default: those active right before the restart.")
                 @ExampleValue("\"{{health.alarms}}\"")
                 Optional<String> alarms,
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
-    /** Tells the alarms that there may be from others; empty where none were named. */
+    /** Returns a predicate for the tolerated alarms; empty if {@code alarms} is not set. */
     Optional<Predicate<MemberAlarm>> known() {
-        return alarms.map(told -> List.of(told.split(",", -1)))
-                .map(told -> alarm -> told.contains(alarm.toString()));
+        return alarms.map(names -> List.of(names.split(",", -1)))
+                .map(names -> alarm -> names.contains(alarm.toString()));
     }
 }

@@ -40,13 +40,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Starts or restarts a member whose program or configuration has changed, and waits until it
- * serves.
+ * Starts or restarts a member whose binary or configuration has changed, and waits until it is
+ * serving.
  */
 public final class MemberRestartModule implements Module<MemberRestartArguments, RestartNeed> {
 
-    private static final Duration LOOK = Duration.ofMillis(200);
-    private static final Duration READ = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
     private final MemberDiscovery discovery;
 
@@ -69,13 +69,13 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
         RestartNeed state = RestartNeed.of(member);
-        boolean stays = state.isFresh() && !call.args().always();
-        return stays || state.hindrance().isPresent()
+        boolean upToDate = state.isFresh() && !call.args().always();
+        return upToDate || state.hindrance().isPresent()
                 ? state
                 : state.with(hindrance(host, member, connections(call)));
     }
 
-    /** Hindrances that only the program, the files and the other members can tell. */
+    /** Runs the checks that need to query the binary, the files or the other members. */
     private static Optional<HostProblem> hindrance(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
@@ -115,7 +115,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         String dropIns = "/etc/systemd/system/" + member.unit() + ".d/";
         boolean restarted = false;
         boolean stopped = false;
-        boolean program = false;
+        boolean binaryChanged = false;
         boolean config = false;
         Optional<DiscoveredMember> withOptions = Optional.empty();
         for (Act act : earlier) {
@@ -127,11 +127,11 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             stopped = planned.map(running -> !running).orElse(stopped);
             if (planned.orElse(false)) {
                 restarted = true;
-                program = false;
+                binaryChanged = false;
                 config = false;
             }
             DiscoveredMember.Program etcd = member.programs().get("etcd");
-            program |= etcd != null && etcd.path().equals(subject);
+            binaryChanged |= etcd != null && etcd.path().equals(subject);
             // Only etcd.options declares the text that it writes.
             Optional<DiscoveredMember> stillKnown =
                     withOptions.filter(known ->
@@ -146,21 +146,21 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                     subject.startsWith(dropIns)
                             || member.texts().stream().anyMatch(t -> t.path().equals(subject));
         }
-        // Other planned files are checked once they are there. Existing problems may be fixed by
-        // them.
+        // Other planned files are checked once they are written; they may fix the existing
+        // problems.
         Optional<HostProblem> hindrance =
                 config
                         ? withOptions
                                 .filter(_ -> RestartHindrances.ofConfig(member).isEmpty())
                                 .flatMap(RestartHindrances::ofConfig)
-                        : program ? RestartHindrances.ofConfig(member) : observed.hindrance();
+                        : binaryChanged ? RestartHindrances.ofConfig(member) : observed.hindrance();
         if (stopped) {
             return new RestartNeed(member.stopped(), false, false, hindrance);
         }
         boolean runs = restarted || member.process().isPresent();
         return new RestartNeed(
                 member,
-                (observed.oldProgram() && !restarted) || (program && runs),
+                (observed.oldProgram() && !restarted) || (binaryChanged && runs),
                 (observed.oldConfig() && !restarted) || (config && runs),
                 hindrance,
                 restarted);
@@ -192,7 +192,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                 member.unit(),
                                 runs
                                         ? "restart: " + reason(state) + dependents(member)
-                                        : "start: it does not run",
+                                        : "start: not running",
                                 Optional.empty(),
                                 runs,
                                 List.of(
@@ -232,12 +232,12 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
 
     private static String reason(RestartNeed state) {
         if (state.oldProgram()) {
-            return state.oldConfig() ? "new program, new configuration" : "new program";
+            return state.oldConfig() ? "new binary, new configuration" : "new binary";
         }
         if (state.oldConfig()) {
             return "new configuration";
         }
-        return state.isUp() ? "asked for" : "it does not serve";
+        return state.isUp() ? "requested" : "not serving";
     }
 
     @Override
@@ -248,17 +248,17 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             return ModuleCall.nothing();
         }
         Predicate<MemberAlarm> known = known(host, call);
-        host.reportProgress("waiting until " + act.subject() + " serves");
+        host.reportProgress("waiting until " + act.subject() + " is serving");
         for (Step step : act.steps()) {
             run(host, act, step);
         }
         Step watch = PlannedMemberStart.of(act).supervisor().watch(act.subject());
-        serves(host, act, call.args(), () -> run(host, act, watch));
-        bringsNoAlarm(host, call, known);
+        awaitServing(host, act, call.args(), () -> run(host, act, watch));
+        requireNoNewAlarm(host, call, known);
         return ModuleCall.nothing();
     }
 
-    /** Starts a member that serves nobody yet, as a part of another task. */
+    /** Starts a member that has no clients yet, as a step of another module. */
     public void start(HostAccess host, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
         switch (diff(look(host, call), call)) {
@@ -275,7 +275,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
     }
 
-    /** Waits until the member that came up with its host serves, and brings no alarm. */
+    /** Waits until the member is serving after a reboot, and checks that it raised no alarm. */
     static void awaitService(
             HostAccess host,
             ModuleCall<MemberRestartArguments> call,
@@ -283,23 +283,23 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             Predicate<MemberAlarm> known)
             throws Failure, InterruptedException {
         CrashLoopWatch crashes = new CrashLoopWatch(call.args().access().unit());
-        serves(
+        awaitServing(
                 host,
                 act,
                 call.args(),
                 PlannedMemberStart.of(act).supervisor() instanceof SystemdUnit
                         ? () -> crashes.check(host)
                         : () -> {});
-        bringsNoAlarm(host, call, known);
+        requireNoNewAlarm(host, call, known);
     }
 
-    /** Fails once it is certain that a member will not serve. */
+    /** Throws once it is certain that the member will not come up. */
     @FunctionalInterface
     private interface Watch {
         void look() throws Failure, InterruptedException;
     }
 
-    /** The version that the hosts run which are done already. */
+    /** Returns the installed version, which the members restarted earlier are already running. */
     private Optional<VersionNumber> installed(
             HostAccess host, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
@@ -309,64 +309,65 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
 
     static Predicate<MemberAlarm> known(HostAccess host, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
-        Optional<Predicate<MemberAlarm>> told = call.args().known();
-        if (told.isPresent()) {
-            return told.get();
+        Optional<Predicate<MemberAlarm>> configured = call.args().known();
+        if (configured.isPresent()) {
+            return configured.get();
         }
         return ClusterQuery.at(host, connections(call)).alarms()::contains;
     }
 
     /**
-     * A member that answers reads may yet have a quota that its data is too large for. That shows
-     * with the first write, and from then on no member takes any.
+     * Fails if the restart raised an alarm. A member may serve reads although its database exceeds
+     * its quota; the first write then raises NOSPACE, and the whole cluster rejects writes.
      */
-    private static void bringsNoAlarm(
+    private static void requireNoNewAlarm(
             HostAccess host, ModuleCall<MemberRestartArguments> call, Predicate<MemberAlarm> known)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             rpc.nudge();
-            return; // while there is an alarm of any kind, no lease is granted
+            return; // etcd grants no lease while any alarm is active
         } catch (Failure refused) {
-            // The alarm tells why. Where there is none it may be a learner, which takes no writes.
+            // Look for an alarm below. Without one, this may be a learner, which rejects writes.
         }
-        List<ClusterProblem> brought =
+        List<ClusterProblem> newAlarms =
                 ClusterHealthCheck.alarms(ClusterQuery.at(host, connections), known.negate());
-        if (!brought.isEmpty()) {
+        if (!newAlarms.isEmpty()) {
             throw Failure.of(
                             Failure.Kind.FAILED,
-                            "there is an alarm since " + host.name() + " was restarted")
-                    .why(ClusterProblem.seen(brought))
-                    .help(ClusterProblem.help(brought));
+                            "an alarm was raised after " + host.name() + " was restarted")
+                    .why(ClusterProblem.seen(newAlarms))
+                    .help(ClusterProblem.help(newAlarms));
         }
     }
 
     /**
-     * A member tells systemd that it is ready once it has joined the others, and may yet end
-     * because it cannot serve clients; so a client's question is the proof. It is one that needs
-     * the quorum: a member that is still catching up would not be well for the next one's guard.
+     * Waits until a linearizable read succeeds. Readiness in systemd is not enough: etcd reports it
+     * after joining the cluster, and may still exit because it cannot serve clients. The read also
+     * proves that the member has caught up, which the guard of the next restart requires.
      */
-    private static void serves(HostAccess host, Act act, MemberRestartArguments args, Watch watch)
+    private static void awaitServing(
+            HostAccess host, Act act, MemberRestartArguments args, Watch watch)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(PlannedMemberStart.of(act).time());
         while (true) {
             try (EtcdClient rpc = MemberConnector.open(host, args.access())) {
                 if (rpc.status().learner()) {
-                    var _ = rpc.ownRead(READ);
+                    var _ = rpc.ownRead(READ_TIMEOUT);
                 } else {
-                    var _ = rpc.read(READ);
+                    var _ = rpc.read(READ_TIMEOUT);
                 }
                 return;
-            } catch (Failure away) {
-                if (away.kind() == Failure.Kind.UNREACHABLE) {
-                    throw away;
+            } catch (Failure failure) {
+                if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                    throw failure;
                 }
                 watch.look();
                 if (countdown.isOver()) {
-                    throw away;
+                    throw failure;
                 }
             }
-            host.pause(LOOK);
+            host.pause(POLL_INTERVAL);
         }
     }
 
@@ -395,7 +396,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                         MemberTimeouts.of(before.member(), call.args().deadline()));
     }
 
-    /** The reason from the member's own journal, where it cannot run as before either. */
+    /** Extracts from the journal why the member did not start after the rollback either. */
     @Override
     public String undoFailure(ScriptResult reply) {
         return JournalExplainer.why(reply);
@@ -428,7 +429,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         return state.isFresh() ? "" : state.hindrance().map(HostProblem::toString).orElse("");
     }
 
-    /** After a lost connection the host may have booted, and the member may be on its way. */
+    /** After a lost connection the host may have rebooted, and the member may still be starting. */
     @Override
     public Duration settlingTime(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         DiscoveredMember member = state.member();
@@ -437,13 +438,13 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 : Duration.ZERO;
     }
 
-    /** The member's process, by which a later one is told from it. */
+    /** Identifies the member's process, so that a restart can be detected. */
     @Override
     public Optional<String> process(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         return state.member().process().map(process -> "process " + process.pid());
     }
 
-    /** Says by what the member's state was judged, for whoever only looks. */
+    /** With {@code read_only}, lists the changed files or warns about a wrapper script. */
     @Override
     public Optional<Message> message(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         DiscoveredMember member = state.member();
@@ -453,18 +454,18 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             return Optional.empty();
         }
         if (!newer.isEmpty()) {
-            return said("changed since etcd was started: " + String.join(", ", newer));
+            return note("changed since etcd was started: " + String.join(", ", newer));
         }
         return scripts.isEmpty() || !state.isFresh()
                 ? Optional.empty()
-                : said(
+                : note(
                         "etcd is started by "
                                 + scripts.getFirst()
                                 + ", and changes to what the script reads may go unnoticed:"
                                 + " after such a change restart with -e etcd_restart_all=true");
     }
 
-    private static Optional<Message> said(String text) {
+    private static Optional<Message> note(String text) {
         return Optional.of(new Message(new Value.Text(text), 0));
     }
 

@@ -15,19 +15,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes steps of scripts, and does steps on a host. */
+/** Creates steps from this package's scripts, and runs steps on a host. */
 public final class MemberScripts {
     private MemberScripts() {}
 
-    /** A script beside these classes, as a step. */
+    /** Returns a step that runs a script resource of this package. */
     static Step run(String resource, Duration deadline, String... parameters) {
         return script(MemberDiscovery.text(resource), deadline, parameters);
     }
 
     /**
-     * Starts or stops a member.
+     * Returns a step that starts or stops a member's unit.
      *
-     * @param parameters as {@code start.sh} has them
+     * @param parameters the arguments of {@code start.sh}
      */
     public static Step start(Duration deadline, String... parameters) {
         return script(
@@ -36,7 +36,7 @@ public final class MemberScripts {
                 parameters);
     }
 
-    /** The same for a member that a kubelet runs. */
+    /** Returns a step that runs a script resource with the static pod helpers. */
     static Step pod(String resource, Duration deadline, String... parameters) {
         return script(
                 EtcdProcessScript.SCRIPT
@@ -52,9 +52,9 @@ public final class MemberScripts {
     }
 
     /**
-     * Does steps, one after the other.
+     * Runs steps in order.
      *
-     * @param what what did not happen when one fails
+     * @param what the error message if a step fails
      */
     static void all(HostAccess host, String what, List<Step> steps)
             throws Failure, InterruptedException {
@@ -63,7 +63,7 @@ public final class MemberScripts {
         }
     }
 
-    /** Runs a step and returns the output of its script; nothing for another kind of step. */
+    /** Runs a step and returns its standard output, which is empty unless it is a script. */
     static String one(HostAccess host, String what, Step step)
             throws Failure, InterruptedException {
         ScriptResult result = StepRunner.run(host, step);

@@ -45,10 +45,11 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
                             "etcd.stop",
                             MemberStopArguments.class,
                             """
-                            The member is stopped. Right before, the guard checks that the cluster can spare it and \
-                            transfers leadership. The interruption lasts until `etcd.start` or `systemd` starts the \
-                            member, and with it the services that require it. A rollback starts the previous binary, \
-                            unless that can no longer read the data. Static pods are not supported.\
+                            Stops the member. Right before, the guard checks that the cluster keeps its \
+                            quorum and transfers leadership. The interruption lasts until `etcd.start` or \
+                            `systemd` starts the member, and with it the services that require it. A \
+                            rollback starts the previous binary, unless that can no longer read the data. \
+                            Static pods are not supported.\
                             """,
                             """
                             - name: Stop the member

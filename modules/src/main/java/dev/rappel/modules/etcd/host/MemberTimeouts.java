@@ -5,40 +5,44 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The time limits for a member.
+ * The timeouts for restarting a member.
  *
- * @param stop to end once it was told to
- * @param start to serve after that
+ * @param stop the time to exit after the stop request
+ * @param start the time to start serving
  */
 public record MemberTimeouts(Duration stop, Duration start) {
-    private static final Duration USUAL = Duration.ofMinutes(3);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(3);
 
-    /** The limit for a unit that systemd waits for without end. */
-    private static final Duration LONG = Duration.ofMinutes(30);
+    /** Used when the unit's timeout is {@code infinity}. */
+    private static final Duration INFINITY_TIMEOUT = Duration.ofMinutes(30);
 
     /**
-     * The limits that were asked for, or else those of the unit, where they are longer than usual.
+     * Returns the given deadline for both, or else the longer of the default and the unit's
+     * timeout.
      */
     static MemberTimeouts of(DiscoveredMember member, Optional<Duration> deadline) {
         return new MemberTimeouts(
-                deadline.orElseGet(() -> own(member.property("TimeoutStopUSec"))),
+                deadline.orElseGet(() -> fromUnit(member.property("TimeoutStopUSec"))),
                 deadline.orElseGet(() -> toStart(member)));
     }
 
-    /** The limit for a start where none was asked for. */
+    /** Returns the start timeout that applies when no deadline is given. */
     public static Duration toStart(DiscoveredMember member) {
-        return own(member.property("TimeoutStartUSec"));
+        return fromUnit(member.property("TimeoutStartUSec"));
     }
 
-    private static Duration own(String shown) {
-        return shown.equals("infinity")
-                ? LONG
-                : SystemdTimeSpan.parse(shown)
-                        .filter(own -> own.compareTo(USUAL) > 0)
-                        .orElse(USUAL);
+    private static Duration fromUnit(String property) {
+        return property.equals("infinity")
+                ? INFINITY_TIMEOUT
+                : SystemdTimeSpan.parse(property)
+                        .filter(own -> own.compareTo(DEFAULT_TIMEOUT) > 0)
+                        .orElse(DEFAULT_TIMEOUT);
     }
 
-    /** The limit for a script that stops it, starts it, and where that fails stops it again. */
+    /**
+     * Returns the timeout for a script that stops the member, starts it, and stops it again on
+     * failure.
+     */
     Duration together() {
         return stop.multipliedBy(2).plus(start);
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record MissingEtcdutl(String path, String etcd, String version, String sha256) {
     static final String NAME = "etcdutl";
 
-    private static final Duration DEADLINE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
      * Returns empty during and after a downgrade, whose rollback would leave an older etcdutl
@@ -54,7 +54,7 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
                         Act.Kind.CREATE,
                         path,
                         version + ", needed to restore snapshots; mode, owner and group of " + etcd,
-                        MemberScripts.run("add-binary.sh", DEADLINE, path, staged, etcd))
+                        MemberScripts.run("add-binary.sh", TIMEOUT, path, staged, etcd))
                 .detailing(Map.of("to", version));
     }
 
@@ -63,6 +63,6 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
     }
 
     Step remove() {
-        return MemberScripts.run("remove-binary.sh", DEADLINE, path, sha256);
+        return MemberScripts.run("remove-binary.sh", TIMEOUT, path, sha256);
     }
 }

@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Options that etcd takes one by one and refuses together when it starts. Its {@code --version},
- * which proves each option by itself, does not look at them.
+ * Detects option combinations that etcd rejects at startup. Running it with {@code --version} only
+ * validates each option separately.
  *
- * <p>The rules are those of {@code Config.Validate} in etcd's embed/config.go and of
- * pkg/flags/flag.go, alike in 3.4 to 3.7, and of Go's http2 for the cipher suites.
+ * <p>The rules come from {@code Config.Validate} in etcd's embed/config.go and from
+ * pkg/flags/flag.go, which agree from 3.4 to 3.7, and from Go's http2 for the cipher suites.
  */
 final class OptionConflicts {
-    /** The names of Go's crypto/tls, and etcd's two short ones. */
+    /** The cipher suite names of Go's crypto/tls, plus etcd's two short aliases. */
     private static final Pattern SUITE =
             Pattern.compile(
                     "TLS_(AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256"
@@ -24,20 +24,20 @@ final class OptionConflicts {
                             + "|AES_(128|256)_CBC_SHA|AES_128_CBC_SHA256|AES_128_GCM_SHA256"
                             + "|AES_256_GCM_SHA384|CHACHA20_POLY1305(_SHA256)?))");
 
-    private static final Pattern NEEDED =
+    private static final Pattern HTTP2_REQUIRED_SUITE =
             Pattern.compile("TLS_ECDHE_(RSA|ECDSA)_WITH_AES_128_GCM_SHA256");
 
-    /** The host in a URL that a member listens at; other schemes name a file. */
-    private static final Pattern LISTENS = Pattern.compile("\\s*https?://([^/]*):\\d+");
+    /** Captures the host of a listen URL. Other schemes name a Unix socket. */
+    private static final Pattern LISTEN_URL = Pattern.compile("\\s*https?://([^/]*):\\d+");
 
     private static final Pattern BINDABLE =
             Pattern.compile("localhost|[0-9.]+|\\[[0-9a-fA-F:.%]+]");
 
-    /** What Go takes for a duration; etcd takes a bare number for hours. */
+    /** A Go duration, or a bare number, which etcd reads as hours. */
     private static final Pattern RETENTION = Pattern.compile("\\d+|([0-9.]+(ns|us|µs|ms|s|m|h))+");
 
-    private static final long MOST_ELECTION = 50_000;
-    private static final String CORRECT = "correct it, and try again";
+    private static final long MAX_ELECTION_TIMEOUT_MS = 50_000;
+    private static final String HELP = "fix the option, then run again";
 
     private final MemberConfig config;
 
@@ -46,8 +46,8 @@ final class OptionConflicts {
     }
 
     /**
-     * All of them; none where a value stands for something that only systemd knows, or where a
-     * script may give other options that no process shows.
+     * Returns all conflicts. Returns none if the configuration is not fully known: a value has a
+     * placeholder that only systemd can expand, or a wrapper script may add options.
      */
     static Stream<HostProblem> of(MemberConfig config) {
         if (config.trouble().isPresent()) {
@@ -56,11 +56,11 @@ final class OptionConflicts {
         OptionConflicts conflicts = new OptionConflicts(config);
         return Stream.of(
                         conflicts.givenTwice(),
-                        conflicts.halfPair("", "listen-client-urls"),
-                        conflicts.halfPair("peer-", "listen-peer-urls"),
-                        conflicts.halfPair("client-", "listen-client-urls"),
-                        conflicts.halfPair("peer-client-", "listen-peer-urls"),
-                        conflicts.named(),
+                        conflicts.incompleteKeyPair("", "listen-client-urls"),
+                        conflicts.incompleteKeyPair("peer-", "listen-peer-urls"),
+                        conflicts.incompleteKeyPair("client-", "listen-client-urls"),
+                        conflicts.incompleteKeyPair("peer-client-", "listen-peer-urls"),
+                        conflicts.hostnameListener(),
                         conflicts.withoutCertificate("", "listen-client-urls"),
                         conflicts.withoutCertificate("peer-", "listen-peer-urls"),
                         conflicts.tlsVersions(),
@@ -68,11 +68,14 @@ final class OptionConflicts {
                         conflicts.cipherSuites(),
                         conflicts.election(),
                         conflicts.advertised(),
-                        conflicts.beginnings())
+                        conflicts.bootstrapConflict())
                 .flatMap(Optional::stream);
     }
 
-    /** An empty variable counts, too. A shell in between may have taken it away. */
+    /**
+     * Finds an option set as both flag and variable, even an empty one. Skipped with a wrapper
+     * script, which may unset the variable.
+     */
     private Optional<HostProblem> givenTwice() {
         if (config.configFile().isPresent() || config.wrapper()) {
             return Optional.empty();
@@ -87,7 +90,7 @@ final class OptionConflicts {
                 String written = variable.get().written();
                 return Optional.of(
                         new HostProblem(
-                                "--%s is given twice, as a flag (%s) and as %s (%s): etcd ends at once"
+                                "--%s is set twice, as a flag (%s) and as %s (%s): etcd would exit at startup"
                                         .formatted(
                                                 flag.name(),
                                                 flag.place().at(),
@@ -99,58 +102,62 @@ final class OptionConflicts {
         return Optional.empty();
     }
 
-    /** A certificate without its key, or the other way round, where it is needed. */
-    private Optional<HostProblem> halfPair(String whom, String urls) {
-        String cert = whom + "cert-file";
-        String key = whom + "key-file";
-        if (isSaid(cert) == isSaid(key)
+    /**
+     * Finds a certificate without its key, or a key without its certificate, on an https listener.
+     */
+    private Optional<HostProblem> incompleteKeyPair(String prefix, String urls) {
+        String cert = prefix + "cert-file";
+        String key = prefix + "key-file";
+        if (isSet(cert) == isSet(key)
                 || config.value(urls).filter(v -> v.contains("https://")).isEmpty()) {
             return Optional.empty();
         }
-        String there = isSaid(cert) ? cert : key;
-        String missing = isSaid(cert) ? key : cert;
-        return config.setting(there)
-                .flatMap(s -> refused(s, "etcd wants " + missing + " beside it"));
+        String present = isSet(cert) ? cert : key;
+        String missing = isSet(cert) ? key : cert;
+        return config.setting(present)
+                .flatMap(s -> refused(s, "it requires " + missing + " to be set too"));
     }
 
-    /** A member listens at addresses, and at no name but localhost. */
-    private Optional<HostProblem> named() {
+    /** Finds a listen URL with a hostname. etcd binds only to IP addresses and localhost. */
+    private Optional<HostProblem> hostnameListener() {
         return Stream.of("client", "peer", "client-http", "metrics")
-                .flatMap(whom -> given("listen-" + whom + "-urls").stream())
+                .flatMap(prefix -> given("listen-" + prefix + "-urls").stream())
                 .filter(s ->
                         Stream.of(s.value().split(","))
-                                .map(LISTENS::matcher)
+                                .map(LISTEN_URL::matcher)
                                 .anyMatch(url ->
                                         url.matches() && !BINDABLE.matcher(url.group(1)).matches()))
                 .findFirst()
-                .flatMap(s -> refused(s, "etcd listens at IP addresses only, not at names"));
+                .flatMap(s -> refused(s, "listen URLs need an IP address, not a hostname"));
     }
 
-    private Optional<HostProblem> withoutCertificate(String whom, String urls) {
-        return isSaid(whom + "cert-file") || isSaid(whom + "key-file") || isSaid(whom + "auto-tls")
+    private Optional<HostProblem> withoutCertificate(String prefix, String urls) {
+        return isSet(prefix + "cert-file")
+                        || isSet(prefix + "key-file")
+                        || isSet(prefix + "auto-tls")
                 ? Optional.empty()
                 : given(urls)
                         .filter(s -> s.value().contains("https://"))
                         .flatMap(s ->
                                 refused(
                                         s,
-                                        "for https etcd wants %1$scert-file and %1$skey-file"
-                                                .formatted(whom)));
+                                        "https requires %1$scert-file and %1$skey-file"
+                                                .formatted(prefix)));
     }
 
     private Optional<HostProblem> tlsVersions() {
-        Optional<ConfigSetting> least = given("tls-min-version");
-        Optional<ConfigSetting> most = given("tls-max-version");
+        Optional<ConfigSetting> min = given("tls-min-version");
+        Optional<ConfigSetting> max = given("tls-max-version");
         Optional<ConfigSetting> unknown =
-                Stream.of(least, most)
+                Stream.of(min, max)
                         .flatMap(Optional::stream)
                         .filter(s -> !s.value().matches("TLS1\\.[23]"))
                         .findFirst();
         if (unknown.isPresent()) {
-            return refused(unknown.get(), "etcd knows TLS1.2 and TLS1.3");
+            return refused(unknown.get(), "the supported values are TLS1.2 and TLS1.3");
         }
-        return least.filter(s -> s.value().equals("TLS1.3")).isPresent()
-                ? most.filter(s -> s.value().equals("TLS1.2"))
+        return min.filter(s -> s.value().equals("TLS1.3")).isPresent()
+                ? max.filter(s -> s.value().equals("TLS1.2"))
                         .flatMap(s -> refused(s, "tls-min-version is higher"))
                 : Optional.empty();
     }
@@ -159,10 +166,10 @@ final class OptionConflicts {
         Optional<ConfigSetting> mode =
                 given("auto-compaction-mode").filter(s -> !s.value().matches("periodic|revision"));
         return mode.isPresent()
-                ? refused(mode.get(), "etcd knows periodic and revision")
+                ? refused(mode.get(), "the supported values are periodic and revision")
                 : given("auto-compaction-retention")
                         .filter(s -> !RETENTION.matcher(s.value()).matches())
-                        .flatMap(s -> refused(s, "write it in hours or minutes, such as 24h"));
+                        .flatMap(s -> refused(s, "use a duration, such as 24h"));
     }
 
     private Optional<HostProblem> cipherSuites() {
@@ -170,25 +177,28 @@ final class OptionConflicts {
         if (suites.isEmpty()) {
             return Optional.empty();
         }
-        // A list in a file may stand in brackets or below its key.
+        // In a configuration file the list may be in YAML flow or block style.
         List<String> names =
                 Stream.of(suites.get().value().split("[\\s,\\[\\]\"']+"))
                         .filter(name -> !name.isEmpty() && !name.equals("-"))
                         .toList();
-        boolean served = isSaid("cert-file") || isOn("auto-tls");
+        boolean served = isSet("cert-file") || isOn("auto-tls");
         if (names.isEmpty()) {
             return Optional.empty();
         }
         Optional<String> unknown =
                 names.stream().filter(name -> !SUITE.matcher(name).matches()).findFirst();
         if (unknown.isPresent()) {
-            return refused(suites.get(), "etcd knows no cipher suite " + unknown.get());
+            return refused(suites.get(), "unknown cipher suite " + unknown.get());
         }
         if (given("tls-min-version").filter(s -> s.value().equals("TLS1.3")).isPresent()) {
             return refused(
-                    suites.get(), "with TLS 1.3 alone etcd lets nobody choose cipher suites");
+                    suites.get(),
+                    "cipher suites cannot be configured when only TLS 1.3 is enabled");
         }
-        return served && names.stream().noneMatch(name -> NEEDED.matcher(name).matches())
+        return served
+                        && names.stream()
+                                .noneMatch(name -> HTTP2_REQUIRED_SUITE.matcher(name).matches())
                 ? refused(
                         suites.get(),
                         "HTTP/2 needs TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 or"
@@ -199,54 +209,59 @@ final class OptionConflicts {
     private Optional<HostProblem> election() {
         Optional<ConfigSetting> written =
                 given("election-timeout").or(() -> given("heartbeat-interval"));
-        Optional<Long> beat = number("heartbeat-interval", 100);
+        Optional<Long> heartbeat = number("heartbeat-interval", 100);
         Optional<Long> election = number("election-timeout", 1000);
-        if (written.isEmpty() || beat.isEmpty() || election.isEmpty()) {
+        if (written.isEmpty() || heartbeat.isEmpty() || election.isEmpty()) {
             return Optional.empty();
         }
-        if (election.get() > MOST_ELECTION) {
-            return refused(written.get(), "etcd takes at most " + MOST_ELECTION + " ms");
+        if (election.get() > MAX_ELECTION_TIMEOUT_MS) {
+            return refused(
+                    written.get(),
+                    "the maximum election timeout is " + MAX_ELECTION_TIMEOUT_MS + " ms");
         }
-        return beat.get() * 5 > election.get()
+        return heartbeat.get() * 5 > election.get()
                 ? refused(
                         written.get(),
                         "the election timeout (%d ms) must be at least five times the heartbeat interval (%d ms)"
-                                .formatted(election.get(), beat.get()))
+                                .formatted(election.get(), heartbeat.get()))
                 : Optional.empty();
     }
 
-    /** A member that may become a proxy, as up to 3.5, needs none. */
+    /**
+     * Finds a missing advertise-client-urls. A member that may run as a proxy (up to 3.5) needs
+     * none.
+     */
     private Optional<HostProblem> advertised() {
         boolean proxy =
                 given("proxy").filter(s -> !s.value().equals("off")).isPresent()
-                        || isSaid("discovery");
-        return proxy || config.configFile().isPresent() || isSaid("advertise-client-urls")
+                        || isSet("discovery");
+        return proxy || config.configFile().isPresent() || isSet("advertise-client-urls")
                 ? Optional.empty()
                 : given("listen-client-urls")
-                        .flatMap(s -> refused(s, "etcd wants advertise-client-urls beside it"));
+                        .flatMap(
+                                s -> refused(s, "it requires advertise-client-urls to be set too"));
     }
 
-    private Optional<HostProblem> beginnings() {
+    private Optional<HostProblem> bootstrapConflict() {
         List<ConfigSetting> given =
                 Stream.of("initial-cluster", "discovery", "discovery-srv", "discovery-endpoints")
                         .flatMap(name -> given(name).stream())
                         .toList();
         return given.size() < 2
                 ? Optional.empty()
-                : refused(
-                        given.getLast(), "etcd does not take it beside " + given.getFirst().name());
+                : refused(given.getLast(), "it cannot be combined with " + given.getFirst().name());
     }
 
     private static Optional<HostProblem> refused(ConfigSetting setting, String why) {
         return Optional.of(
                 new HostProblem(
-                        "%s (%s): %s; etcd would end at once"
+                        "%s (%s): %s; etcd would exit at startup"
                                 .formatted(setting.written(), setting.place().at(), why),
-                        CORRECT));
+                        HELP));
     }
 
-    /** Whether it has a value, even if that stands for something that only systemd knows. */
-    private boolean isSaid(String name) {
+    /** Whether the option has a value, even one with unexpanded placeholders. */
+    private boolean isSet(String name) {
         return config.value(name).filter(v -> !v.isEmpty()).isPresent();
     }
 
@@ -259,13 +274,13 @@ final class OptionConflicts {
         return given(name).filter(s -> ProcessOptionsReader.isOn(s.value())).isPresent();
     }
 
-    /** Empty for what is no number here; the program itself refuses what is none at all. */
-    private Optional<Long> number(String name, long usual) {
-        return isSaid(name)
+    /** Returns empty if the value is not a plain number. etcd itself rejects invalid ones. */
+    private Optional<Long> number(String name, long defaultValue) {
+        return isSet(name)
                 ? given(name)
                         .map(ConfigSetting::value)
                         .filter(v -> v.matches("\\d{1,9}"))
                         .map(Long::valueOf)
-                : Optional.of(usual);
+                : Optional.of(defaultValue);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Arguments of {@code etcd.options}. */
 public record OptionsArguments(
-        @Doc("Values by the names of etcd's flags, without dashes.")
+        @Doc("The option values, keyed by etcd flag name without the leading dashes.")
                 @ExampleValue("{snapshot-count: 10000}")
                 Map<String, String> options,
         @Doc("The reason, shown in the plan beside each change.")

@@ -32,8 +32,9 @@ import java.util.stream.Collectors;
 /** Sets options in the configuration files of a member. */
 final class OptionsModule implements Module<OptionsArguments, OptionsModule.State> {
     /**
-     * @param listed the member in the member list; queried only if its peer listeners change
-     * @param rejection the error with which the installed binary rejects the wanted values
+     * @param listed the member's entry in the member list; queried only if its peer listeners
+     *     change
+     * @param rejection the error with which the installed binary rejects the new values
      */
     record State(
             DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection) {
@@ -50,10 +51,10 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
                     "etcd.options",
                     OptionsArguments.class,
                     """
-                    Options of the member have these values, wherever its configuration says them: a flag in \
-                    the unit, a variable, the configuration file. One that it does not say yet is added to the \
-                    file, or to a drop-in of the unit. The program on the host reads them before any file is \
-                    changed; they are in force after `etcd.start`.\
+                    Sets options of the member wherever they are defined: as a flag in the unit, as \
+                            a variable, or in the configuration file. A new option is added to the \
+                            configuration file or to a drop-in. The installed binary validates the values \
+                            before any file is changed; they take effect after `etcd.start`.\
                     """,
                     """
                     - name: Write raft snapshots more often
@@ -134,20 +135,20 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
         if (minor.isEmpty()) {
             return VersionChangeCheck.noProgram(member).blocked();
         }
-        ConfigTranslation done =
+        ConfigTranslation translation =
                 OptionSetter.set(
                         member.config(minor.get()),
                         minor.get(),
                         call.args().options(),
                         call.args().why());
-        if (!done.refusals().isEmpty()) {
+        if (!translation.refusals().isEmpty()) {
             return new Change.Blocked<>(
-                    done.refusals().stream()
+                    translation.refusals().stream()
                             .map(r -> r.setting() + ": " + r.why())
                             .collect(Collectors.joining("; ")),
-                    done.refusals().getFirst().help());
+                    translation.refusals().getFirst().help());
         }
-        if (done.files().isEmpty()) {
+        if (translation.files().isEmpty()) {
             return new Change.None<>();
         }
         if (state.rejection().isPresent()) {
@@ -156,7 +157,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
                             + member.installed().orElseThrow().written()
                             + " rejects the new options: "
                             + state.rejection().get(),
-                    "write the value as the flag takes it: sizes in bytes (8589934592), durations with a unit (5s)");
+                    "use the flag's format: sizes in bytes (8589934592), durations with a unit (5s)");
         }
         long database = member.data().stream().mapToLong(DataFolder::dbBytes).max().orElse(0);
         if (Optional.ofNullable(call.args().options().get("quota-backend-bytes"))
@@ -164,20 +165,20 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
                 .filter(quota -> quota <= database)
                 .isPresent()) {
             return new Change.Blocked<>(
-                    "the database has "
+                    "the database size is "
                             + QuantityText.size(database)
-                            + ", and with that quota the cluster would take no writes",
-                    "choose a larger quota-backend-bytes, or make room first: etcd-defrag.yml",
+                            + ", so with that quota the cluster would reject writes",
+                    "choose a larger quota-backend-bytes, or shrink the database first: etcd-defrag.yml",
                     Change.Lifted.BY_ACTS);
         }
-        DiscoveredMember then = ConfigFileInstaller.promised(member, done);
+        DiscoveredMember predicted = ConfigFileInstaller.promised(member, translation);
         Optional<HostProblem> moved =
                 state.listed()
                         .flatMap(listed ->
                                 PeerUrlCheck.problem(
                                         listed,
                                         PeerUrlCheck.listenUrls(member.config(minor.get())),
-                                        PeerUrlCheck.listenUrls(then.config(minor.get()))));
+                                        PeerUrlCheck.listenUrls(predicted.config(minor.get()))));
         if (moved.isPresent()) {
             return moved.get().blocked();
         }
@@ -186,13 +187,13 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
                 ConfigFileInstaller.check(
                         member.installed().orElseThrow().written(),
                         Objects.requireNonNull(member.programs().get("etcd")).path(),
-                        done));
-        for (FileChange file : done.files()) {
+                        translation));
+        for (FileChange file : translation.files()) {
             acts.add(
-                    ConfigFileInstaller.write(member, done, file, List.of())
-                            .having(List.of(new OptionsWritten(then))));
+                    ConfigFileInstaller.write(member, translation, file, List.of())
+                            .having(List.of(new OptionsWritten(predicted))));
         }
-        return new Change.Some<>(acts, state.with(then), Set.of());
+        return new Change.Some<>(acts, state.with(predicted), Set.of());
     }
 
     @Override

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The restart of a member together with all others. No guard is asked: the caller must justify the
+ * Restarts a member at the same time as all others. Bypasses the guard: the caller must justify the
  * outage.
  */
 public final class OutageRestart {
     private OutageRestart() {}
 
-    /** Why the member would not start with what is on its disk. */
+    /** Returns why the member would not start with the files on disk. */
     public static Optional<HostProblem> blocker(DiscoveredMember member) {
         return member.supervisor().refusal(member).or(() -> RestartHindrances.hindrance(member));
     }

@@ -7,18 +7,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A program that a package manager put there, and will put there again when its package is next
- * upgraded.
+ * A binary owned by a package, which the next package upgrade would overwrite.
  *
- * @param path the program
- * @param name the package's name
- * @param held whether its administrator has told dpkg to leave the package as it is
+ * @param path the binary
+ * @param name the package name
+ * @param held whether the package is on hold in dpkg
  * @param manager {@code dpkg} or {@code rpm}
  */
 public record PackagedProgram(String path, String name, boolean held, String manager) {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Asks which of a member's programs belong to packages. */
+    /** Returns a script that finds the packages that own a member's binaries. */
     public static Script ask(DiscoveredMember member) {
         Value[] paths =
                 member.programs().values().stream()
@@ -26,11 +25,11 @@ public record PackagedProgram(String path, String name, boolean held, String man
                         .sorted()
                         .map(Value.Text::new)
                         .toArray(Value[]::new);
-        return Script.of(MemberDiscovery.text("packages.sh"), DEADLINE, paths)
+        return Script.of(MemberDiscovery.text("packages.sh"), TIMEOUT, paths)
                 .having(Script.Impact.NONE);
     }
 
-    /** The answer to {@link #ask}; where the host could not tell, it is as if there were none. */
+    /** Parses the result of {@link #ask}. A failed query yields no packages. */
     public static List<PackagedProgram> answer(ScriptResult reply) {
         return reply.out()
                 .lines()
@@ -40,7 +39,7 @@ public record PackagedProgram(String path, String name, boolean held, String man
                 .toList();
     }
 
-    /** The way to keep it from coming back by itself. */
+    /** Returns a help line on how to prevent the package upgrade. */
     public String help() {
         return manager.equals("dpkg")
                 ? "keep the package from being upgraded: apt-mark hold "

@@ -70,7 +70,8 @@ public final class PeerConnections {
     }
 
     /**
-     * All connections between the host's member and its healthy peers, as a new member needs them.
+     * Returns all connections between the host's member and its healthy peers. A new member needs
+     * all of them.
      */
     public static PeerConnections all(
             HostAccess host, MemberAccessByHost connections, ClusterState state) {
@@ -93,7 +94,10 @@ public final class PeerConnections {
         return new PeerConnections(connections, state, links, false);
     }
 
-    /** Those of {@link #all} that work now; call it before a change, and {@link #verify} after. */
+    /**
+     * Returns the subset of {@link #all} that works now. Call it before a change, and {@link
+     * #verify} after.
+     */
     public static PeerConnections working(
             HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
@@ -110,8 +114,9 @@ public final class PeerConnections {
     }
 
     /**
-     * Like {@link #working}, plus those that fail only on a certificate that the member got after
-     * its start. Their established connections still work, and the restart would end them.
+     * Like {@link #working}, but includes connections that fail only because the member's
+     * certificate was replaced after it started. The established ones still work, and a restart
+     * would close them.
      */
     public static PeerConnections beforeRestart(
             HostAccess host, MemberAccessByHost connections, ClusterState state)
@@ -165,8 +170,8 @@ public final class PeerConnections {
     }
 
     /**
-     * An isolated member has a broken link with every other, so a sound cluster needs no more
-     * probes.
+     * An isolated member has a broken link to every peer, so no more probes are needed if none
+     * failed.
      */
     private Map<Long, ClusterProblem> isolated(HostAccess host)
             throws Failure, InterruptedException {
@@ -195,7 +200,7 @@ public final class PeerConnections {
                         voter.id(),
                         new ClusterProblem(
                                 name,
-                                "it serves, but new peer connections fail ("
+                                "it is serving, but new peer connections fail ("
                                         + describe(evidence)
                                         + ")",
                                 "fix it first, with -l "

@@ -19,31 +19,31 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * Greets another member as this one will once it is restarted: from its host, with the certificates
- * that are on its disk now. The other one answers with the authorities that it has in memory, which
- * etcd reads only when it starts, so no file tells them.
+ * Performs a TLS handshake with a peer as this member would after a restart: from its host, with
+ * the certificates now on disk. Files cannot predict the result, because the peer uses the CAs that
+ * it loaded at startup.
  *
- * @param chain what this member shows of itself
- * @param key of the chain's first certificate
- * @param trusted the authorities by which it will know others; empty where any will do
+ * @param chain this member's certificate chain
+ * @param key the private key of the first certificate
+ * @param trusted the CAs that verify the peer; empty to skip verification
  */
 public record PeerHandshake(
         List<X509Certificate> chain, PrivateKey key, List<X509Certificate> trusted) {
 
     private static final String UNKNOWN_AUTHORITY = "unknown authority";
 
-    /** The message of Java for an alert that the other side has sent (RFC 8446, section 6). */
+    /** Matches Java's message for a TLS alert received from the peer (RFC 8446, section 6). */
     private static final Pattern ALERT =
             Pattern.compile(
                     "(?i)received fatal alert: (\\w*(?:certificate|unknown_ca|access)\\w*)");
 
-    /** The side that refuses. */
+    /** The side whose certificate is rejected. */
     public enum Refused {
         THIS_ONE,
         THE_OTHER
     }
 
-    /** The kind of a refusal. */
+    /** Why a certificate is rejected. */
     public enum Cause {
         /** The other member reports this one's certificate or CA as expired. */
         EXPIRED,
@@ -63,12 +63,12 @@ public record PeerHandshake(
         trusted = List.copyOf(trusted);
     }
 
-    /** The same with authorities by which others are known. */
+    /** Returns a copy that trusts these CAs. */
     PeerHandshake trusting(List<X509Certificate> authorities) {
         return new PeerHandshake(chain, key, authorities);
     }
 
-    /** Never the key. */
+    /** Omits the private key. */
     @Override
     public String toString() {
         return "a handshake with another member";
@@ -104,7 +104,7 @@ public record PeerHandshake(
         return TlsSettings.of(trusted, chain, Optional.of(key), !trusted.isEmpty());
     }
 
-    /** The refusal that a TLS error stands for; empty if it is not about a certificate. */
+    /** Converts a TLS error to a refusal; empty if the error is not about a certificate. */
     static Optional<Refusal> refusalIn(SSLException error) {
         Matcher alert = ALERT.matcher(String.valueOf(error.getMessage()));
         if (!alert.find()) {
@@ -122,7 +122,7 @@ public record PeerHandshake(
                         name.equals("certificate_expired") ? Cause.EXPIRED : Cause.CERTIFICATE));
     }
 
-    /** The fault that was found in the other one's certificate; empty where it was none. */
+    /** Returns why the peer's certificate failed validation; empty for any other error. */
     private static Optional<String> ofCertificate(Throwable thrown) {
         Optional<String> found = Optional.empty();
         for (Throwable t = thrown; t != null; t = t.getCause()) {

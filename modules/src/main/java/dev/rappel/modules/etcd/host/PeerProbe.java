@@ -36,7 +36,7 @@ final class PeerProbe {
 
     record NoAnswer(String why) implements Result {}
 
-    /** The host does not let us open connections, so nothing is known. */
+    /** The host forbids SSH port forwarding, so the result is unknown. */
     record Forbidden() implements Result {}
 
     private PeerProbe() {}

@@ -66,7 +66,9 @@ final class PeerUrlCheck {
         return config.value(OPTION).filter(urls -> !urls.isEmpty()).orElse(DEFAULT);
     }
 
-    /** A member that is not at its URL before either, as behind a proxy, is not judged. */
+    /**
+     * Skips a member that did not listen on its peer URL before either, such as one behind a proxy.
+     */
     static Optional<HostProblem> problem(ListedMember member, String before, String after) {
         if (!RestartHindrances.isWhole(after) || !serves(before, member) || serves(after, member)) {
             return Optional.empty();

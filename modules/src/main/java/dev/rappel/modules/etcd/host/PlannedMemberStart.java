@@ -9,13 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The start of a member.
+ * A planned start or restart of a member.
  *
- * @param supervisor what starts it
- * @param next the version that will start; empty where it is not known
- * @param time the longest time until the member serves
- * @param previous the version that ran before; empty where none did, or it is not known
- * @param reads the newest data that the program from before can read; empty where none ran
+ * @param supervisor the supervisor that starts it
+ * @param next the version that will start; empty if unknown
+ * @param time how long it may take to start serving
+ * @param previous the version that was running; empty if unknown or stopped
+ * @param reads the newest storage version that the previous binary can read; empty if the member
+ *     was stopped
  */
 record PlannedMemberStart(
         Supervisor supervisor,

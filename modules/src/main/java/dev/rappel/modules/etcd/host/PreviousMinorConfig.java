@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way back to the configuration that a member had with another minor. A translation there and
- * back loses what the older version does not know; so what stood in the files comes back itself,
- * unless somebody has changed one of them since.
+ * Restores the configuration that a member had under a previous minor version. Translating down and
+ * up again loses options that the older version lacks, so the original files are restored instead,
+ * unless one has been edited since.
  *
- * @param files what still has to come back
+ * @param files the files that still need restoring
  */
 record PreviousMinorConfig(List<Past> files) {
     PreviousMinorConfig {
@@ -23,19 +23,19 @@ record PreviousMinorConfig(List<Past> files) {
     }
 
     /**
-     * Empty where the configuration was never brought from the one minor to the other, or is
-     * another one now. What it was before it went the other way is of no use: from 3.6 to 3.5, say,
-     * and now from 3.7 to 3.6.
+     * Returns empty if the configuration was never translated from {@code to} to {@code from}, or
+     * has been edited since. Backups from the opposite direction do not apply: one made going from
+     * 3.6 to 3.5 is not used going from 3.7 to 3.6.
      *
-     * @param from the minor that it is for now
-     * @param to the minor that it was for before
+     * @param from the current minor version
+     * @param to the previous minor version
      */
     static Optional<PreviousMinorConfig> of(
             DiscoveredMember member, MinorVersion from, MinorVersion to) {
         List<Past> all = written(member, from, to);
         List<Past> files = new ArrayList<>();
         for (Past kept : all) {
-            Past past = withImageOfToday(member, kept);
+            Past past = withCurrentImage(member, kept);
             if (text(member, past.path()).equals(past.before())) {
                 continue;
             }
@@ -44,13 +44,14 @@ record PreviousMinorConfig(List<Past> files) {
             }
             files.add(past);
         }
-        // Where all is as it was, notes of early releases do not tell which way it went since.
+        // Records of early Rappel releases lack the target version, so unchanged files prove
+        // nothing.
         return files.isEmpty() && all.stream().allMatch(p -> p.to().isEmpty())
                 ? Optional.empty()
                 : Optional.of(new PreviousMinorConfig(files));
     }
 
-    /** The files that were written when the configuration was brought the other way. */
+    /** Returns the files written by the translation from {@code to} to {@code from}. */
     static List<Past> written(DiscoveredMember member, MinorVersion from, MinorVersion to) {
         return of(member.past(), to).stream()
                 .filter(p -> p.to().filter(next -> !next.equals(from)).isEmpty())
@@ -61,13 +62,13 @@ record PreviousMinorConfig(List<Past> files) {
         return all.stream().filter(p -> p.minor().equals(minor.toString())).toList();
     }
 
-    /** Whether a translation from this minor was begun and not finished, or not taken back. */
+    /** Whether a translation from this minor version was started and has not been rolled back. */
     static boolean isUnderWay(DiscoveredMember member, MinorVersion from) {
         return of(member.past(), from).stream().anyMatch(p -> isAsWritten(member, p));
     }
 
-    /** A static pod's manifest names its image, too, which other tasks change. */
-    private static Past withImageOfToday(DiscoveredMember member, Past past) {
+    /** Keeps the current image in a restored static pod manifest, because other tasks manage it. */
+    private static Past withCurrentImage(DiscoveredMember member, Past past) {
         Optional<String> image = manifest(member, past).flatMap(ParsedPodManifest::imageName);
         return image.isEmpty()
                 ? past
@@ -87,13 +88,13 @@ record PreviousMinorConfig(List<Past> files) {
     }
 
     private static boolean isAsWritten(DiscoveredMember member, Past past) {
-        Optional<String> imageOfThen =
+        Optional<String> originalImage =
                 past.before()
                         .filter(_ -> manifest(member, past).isPresent())
                         .flatMap(text -> ParsedPodManifest.of(past.path(), text).imageName());
         Optional<String> now =
-                imageOfThen.isPresent()
-                        ? manifest(member, past).map(m -> m.withImage(imageOfThen.get()))
+                originalImage.isPresent()
+                        ? manifest(member, past).map(m -> m.withImage(originalImage.get()))
                         : text(member, past.path());
         return now.map(text -> Sha256.of(text.getBytes(StandardCharsets.UTF_8)))
                 .filter(past.sha256()::equals)
@@ -107,7 +108,7 @@ record PreviousMinorConfig(List<Past> files) {
                 .findFirst();
     }
 
-    /** The configuration as it will be. */
+    /** Returns the member as it will be once the files are restored. */
     DiscoveredMember restored(DiscoveredMember member) {
         List<FoundText> texts = new ArrayList<>();
         for (FoundText text : member.texts()) {

@@ -7,31 +7,33 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
 import java.util.List;
 
-/** The way in which a member gets another version of its program. */
+/** A strategy for changing a member's etcd version: binaries or a container image. */
 interface ProgramReplacement {
-    /** The programs that a host is to have. */
+    /** Returns the desired binaries for a host. */
     BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure;
 
-    /** Brings them to the host, and proves that they run there; nothing is replaced by that. */
+    /**
+     * Returns an act that uploads the binaries and verifies that they run, without installing them.
+     */
     Act stage(BinaryState state, ModuleCall<BinaryArguments> call);
 
-    /** Takes away what {@link #stage} brought. */
+    /** Returns the steps that undo {@link #stage}. */
     List<Step> unstage(Act staged);
 
     /**
-     * Puts one in the place of the installed one.
+     * Returns an act that replaces one installed binary.
      *
-     * @param name as {@link DiscoveredMember#programs} has it
+     * @param name a key of {@link DiscoveredMember#programs}
      */
     Act install(BinaryState state, String name);
 
     /**
-     * The installed program as it is after {@link #install}.
+     * Predicts the installed binary after {@link #install}.
      *
-     * @param sha256 of the new one, as {@link BinaryState#wanted} has it
+     * @param sha256 the new digest, from {@link BinaryState#wanted}
      */
     Program installed(Program old, String sha256, String version);
 
-    /** Puts a program back that was installed before. */
+    /** Returns the steps that restore a previously installed binary. */
     List<Step> putBack(BinaryState before, Program old);
 }

@@ -17,31 +17,32 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The versions of programs on hosts, by machine, file, size and time of change: reading 60 MB on
- * each host again for every task, and for the run after its plan, would take longer than the rest
- * of a roll. What is kept for later commands is forgotten after a day.
+ * Caches the digests and versions of remote binaries, keyed by machine, inode, size and mtime.
+ * Hashing 60 MB per host for every task, in both plan and run, would take longer than the rest of a
+ * rolling restart. Persisted entries expire after a day.
  */
 public final class ProgramVersionCache {
-    private static final Duration KEPT = Duration.ofDays(1);
+    private static final Duration TTL = Duration.ofDays(1);
 
-    /** All of it goes to each host with each question; a cluster of seven has about this many. */
-    private static final int MOST = 100;
+    /**
+     * The whole cache is sent with every discovery. A seven-member cluster needs about this many
+     * entries.
+     */
+    private static final int MAX_ENTRIES = 100;
 
-    private final Map<String, String> known = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<String, String> entries = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Optional<Path> file;
 
     private ProgramVersionCache(Optional<Path> file) {
         this.file = file;
     }
 
-    /** Nothing is known yet, and nothing is kept. */
+    /** Returns an empty cache that is not persisted. */
     static ProgramVersionCache none() {
         return new ProgramVersionCache(Optional.empty());
     }
 
-    /**
-     * The findings of this user's earlier commands, as far as they can be read; new ones are added.
-     */
+    /** Loads the current user's persistent cache, ignoring unreadable entries. */
     static ProgramVersionCache kept() {
         return kept(LocalRelease.cache().resolve("sums"), Instant.now());
     }
@@ -51,7 +52,7 @@ public final class ProgramVersionCache {
         try {
             digests.read(file, now);
         } catch (IOException _) {
-            // There is none yet, or it is no use: then programs are looked at again.
+            // The cache is missing or unreadable; the binaries will be hashed again.
         }
         return digests;
     }
@@ -65,36 +66,34 @@ public final class ProgramVersionCache {
                 var _ = lines.putLast(part[1], line);
             }
         }
-        while (lines.size() > MOST) {
+        while (lines.size() > MAX_ENTRIES) {
             var _ = lines.pollFirstEntry();
         }
-        lines.forEach((key, line) -> known.put(key, line.split(" ", 3)[2]));
-        if (all.size() > 2 * MOST) {
-            Path fresh = Files.createTempFile(file.getParent(), "sums", null);
-            Files.write(fresh, lines.values());
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        lines.forEach((key, line) -> entries.put(key, line.split(" ", 3)[2]));
+        if (all.size() > 2 * MAX_ENTRIES) {
+            Path temporary = Files.createTempFile(file.getParent(), "sums", null);
+            Files.write(temporary, lines.values());
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
     private static boolean isRecent(String seconds, Instant now) {
         try {
             Duration age = Duration.between(Instant.ofEpochSecond(Long.parseLong(seconds)), now);
-            return !age.isNegative() && age.compareTo(KEPT) < 0;
+            return !age.isNegative() && age.compareTo(TTL) < 0;
         } catch (NumberFormatException | java.time.DateTimeException _) {
             return false;
         }
     }
 
-    /**
-     * One line for each file on a host: what tells it apart, its SHA-256 and its version; those
-     * that were seen last.
-     */
+    /** Serializes the most recently used entries, one per line: key, SHA-256 and version. */
     String text() {
         List<String> lines;
-        synchronized (known) {
-            lines = known.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList();
+        synchronized (entries) {
+            lines = entries.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList();
         }
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - MOST), lines.size()));
+        return String.join(
+                "\n", lines.subList(Math.max(0, lines.size() - MAX_ENTRIES), lines.size()));
     }
 
     void learn(String key, String sha256, String version) {
@@ -103,16 +102,16 @@ public final class ProgramVersionCache {
         }
         String found = sha256 + " " + version;
         String before;
-        synchronized (known) {
-            before = known.remove(key);
-            known.put(key, found); // it is now the one that was seen last
+        synchronized (entries) {
+            before = entries.remove(key);
+            entries.put(key, found); // moves it to the most recently used position
         }
         if (!found.equals(before)) {
             file.ifPresent(f -> append(f, key + " " + found));
         }
     }
 
-    /** One write, so that commands side by side do not tear each other's lines. */
+    /** Appends with a single write, so that concurrent commands do not interleave lines. */
     private static void append(Path file, String line) {
         try {
             if (!Files.exists(file)) {
@@ -127,7 +126,7 @@ public final class ProgramVersionCache {
                     Instant.now().getEpochSecond() + " " + line + "\n",
                     StandardOpenOption.APPEND);
         } catch (IOException _) {
-            // It is looked at again the next time.
+            // The binary will be hashed again next time.
         }
     }
 }

@@ -10,21 +10,22 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** Takes single files out of a {@code .tar.gz}; never makes a path that the archive names. */
+/** Extracts selected files from a {@code .tar.gz}. Entry paths are never used as output paths. */
 final class ReleaseTarReader {
-    private static final int BUFFER = 1 << 16;
-    private static final long MOST = 1L << 30;
+    private static final int BUFFER_BYTES = 1 << 16;
+    private static final long MAX_ENTRY_BYTES = 1L << 30;
 
     private ReleaseTarReader() {}
 
     private static TarArchiveInputStream open(Path archive) throws IOException {
         return new TarArchiveInputStream(
                 new BufferedInputStream(
-                        new GZIPInputStream(Files.newInputStream(archive), BUFFER), BUFFER));
+                        new GZIPInputStream(Files.newInputStream(archive), BUFFER_BYTES),
+                        BUFFER_BYTES));
     }
 
     /**
-     * Writes regular files of these base names into a folder, under these names.
+     * Extracts the regular files with these base names directly into a directory.
      *
      * @return the names that were found
      */
@@ -36,8 +37,8 @@ final class ReleaseTarReader {
                     entry = tar.getNextEntry()) {
                 String path = entry.getName();
                 String name = path.substring(path.lastIndexOf('/') + 1);
-                if (entry.getSize() > MOST) {
-                    throw new IOException("an entry of " + entry.getSize() + " bytes");
+                if (entry.getSize() > MAX_ENTRY_BYTES) {
+                    throw new IOException("entry too large: " + entry.getSize() + " bytes");
                 }
                 if (entry.isFile() && names.contains(name) && depth(path) <= 1 && found.add(name)) {
                     long _ = Files.copy(tar, into.resolve(name));
@@ -47,7 +48,7 @@ final class ReleaseTarReader {
         return found;
     }
 
-    /** The path of the first entry; empty where there is none. */
+    /** Returns the path of the first entry, or an empty string for an empty archive. */
     static String first(Path archive) throws IOException {
         try (TarArchiveInputStream tar = open(archive)) {
             TarArchiveEntry entry = tar.getNextEntry();
@@ -55,7 +56,7 @@ final class ReleaseTarReader {
         }
     }
 
-    /** The number of folders in a path; {@code ./} counts for none. */
+    /** Counts the directories in a path, ignoring a leading {@code ./}. */
     private static long depth(String path) {
         return path.replaceFirst("^\\./", "").chars().filter(c -> c == '/').count();
     }

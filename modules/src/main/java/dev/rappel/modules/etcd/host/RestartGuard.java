@@ -19,21 +19,21 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Says whether a member may be restarted now. Where only another one that is not well forbids it,
- * that one is given time.
+ * Decides whether a member may be restarted now. If an unhealthy peer is the only obstacle, waits
+ * for it to recover.
  *
- * @param patience how long another member may stay unwell
- * @param next the version that the member will start as; empty where it is not known
- * @param known the alarms that there may be
+ * @param patience how long to wait for an unhealthy peer
+ * @param next the version that the member will start with; empty if unknown
+ * @param known matches the tolerated alarms
  */
 public record RestartGuard(
         Duration patience, Optional<VersionNumber> next, Predicate<MemberAlarm> known) {
-    /** A member whose disk stalls for a moment is no reason to end a roll. */
-    private static final Duration USUAL = Duration.ofSeconds(20);
+    /** Long enough that a brief disk stall on a peer does not abort a rolling restart. */
+    private static final Duration DEFAULT_QUORUM_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    /** Asks all members how they are. */
+    /** Queries the status of all members. */
     @FunctionalInterface
     public interface Look {
         ClusterState now() throws Failure, InterruptedException;
@@ -41,12 +41,17 @@ public record RestartGuard(
 
     static RestartGuard of(MemberRestartArguments args, Optional<VersionNumber> next) {
         return new RestartGuard(
-                args.quorumTimeout().orElse(USUAL), next, args.known().orElse(_ -> true));
+                args.quorumTimeout().orElse(DEFAULT_QUORUM_TIMEOUT),
+                next,
+                args.known().orElse(_ -> true));
     }
 
-    /** The guard of what keeps a member from answering, and starts no other program. */
+    /**
+     * Returns a guard for an operation that makes a member unresponsive without changing its
+     * version.
+     */
     public static RestartGuard forInterruption() {
-        return new RestartGuard(USUAL, Optional.empty(), _ -> true);
+        return new RestartGuard(DEFAULT_QUORUM_TIMEOUT, Optional.empty(), _ -> true);
     }
 
     public GuardVerdict ask(HostAccess host, Look look) throws Failure, InterruptedException {
@@ -55,39 +60,41 @@ public record RestartGuard(
             ClusterState state = look.now();
             GuardVerdict verdict = QuorumGuard.judge(state, host.name());
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
-                return hindrance(state, host.name()).orElse(verdict);
+                return blocker(state, host.name()).orElse(verdict);
             } else if (QuorumGuard.isToHandOver(state, host.name())) {
-                return hindrance(state, host.name()).orElseGet(() -> handingOver(denied));
+                return blocker(state, host.name()).orElseGet(() -> withLeadershipTransfer(denied));
             } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
                     || countdown.isOver()) {
                 return verdict;
             }
             host.reportProgress("waiting " + countdown + ": " + denied.why());
-            host.pause(AGAIN);
+            host.pause(RETRY_INTERVAL);
         }
     }
 
-    /** Leadership may have come back since a task handed it over, and none may have done that. */
-    private GuardVerdict handingOver(GuardVerdict.Denied leads) {
+    /**
+     * Adds a leadership transfer as the remedy: no earlier task may have done one, or leadership
+     * may have returned.
+     */
+    private GuardVerdict withLeadershipTransfer(GuardVerdict.Denied denied) {
         return new GuardVerdict.Denied(
-                leads.reason(),
-                leads.why(),
-                leads.help(),
-                leads.seen(),
+                denied.reason(),
+                denied.why(),
+                denied.help(),
+                denied.seen(),
                 Optional.of(LeadershipTransfer.act(next)));
     }
 
-    /** The reason against the restart although the others can do without the member. */
-    private Optional<GuardVerdict> hindrance(ClusterState state, String host) {
-        return startable(state, host).or(() -> alarmed(state, host));
+    /** Returns a reason other than the quorum to deny the restart. */
+    private Optional<GuardVerdict> blocker(ClusterState state, String host) {
+        return incompatibleStorage(state, host).or(() -> newAlarm(state, host));
     }
 
     /**
-     * The reason why the new program would not start on the member's data: the data is still of the
-     * version that runs, because somebody has cancelled the downgrade meanwhile. Before 3.6 members
-     * do not tell.
+     * Denies the restart if the storage version is too new for the next binary, which happens when
+     * the downgrade has been cancelled. Members before 3.6 do not report a storage version.
      */
-    private Optional<GuardVerdict> startable(ClusterState state, String host) {
+    private Optional<GuardVerdict> incompatibleStorage(ClusterState state, String host) {
         Optional<MinorVersion> minor = next.map(MinorVersion::of);
         return state.on(host)
                 .flatMap(self -> self.status().storage())
@@ -96,12 +103,12 @@ public record RestartGuard(
                 .map(storage ->
                         new GuardVerdict.Denied(
                                 host
-                                        + " has data of "
+                                        + " has storage version "
                                         + storage
                                         + ", on which etcd "
                                         + minor.map(MinorVersion::toString).orElse("")
-                                        + " does not start: the downgrade is not enabled any more",
-                                "to go down, run the playbook again from its beginning; to stay at "
+                                        + " cannot start: the downgrade is no longer enabled",
+                                "to downgrade, run the playbook again from the start; to stay at "
                                         + storage
                                         + ": "
                                         + storage.playbookBack(),
@@ -109,10 +116,10 @@ public record RestartGuard(
     }
 
     /**
-     * An alarm that came since the run began. Stopping the member would not end it, and afterwards
-     * its restart would be blamed for it. One that does not serve may start all the same.
+     * Denies the restart if an alarm was raised since the run began: the restart would not clear
+     * it, and would be blamed for it. A member that is down may still be started.
      */
-    private Optional<GuardVerdict> alarmed(ClusterState state, String host) {
+    private Optional<GuardVerdict> newAlarm(ClusterState state, String host) {
         List<ClusterProblem> found = ClusterHealthCheck.alarms(state, known.negate());
         return found.isEmpty() || state.on(host).isEmpty()
                 ? Optional.empty()

@@ -23,15 +23,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds reasons why a restarted member would not come back as the member that it was. */
+/**
+ * Finds reasons why a member would fail to start, or lose its data or identity, after a restart.
+ */
 final class RestartHindrances {
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The least free space. With half of it 3.7.1 starts, with nothing it says "no space left on
-     * device".
+     * The minimum free space. 3.7.1 starts with half of this, and fails with "no space left on
+     * device" with none.
      */
-    private static final long LEAST_BYTES = 1 << 20;
+    private static final long MIN_FREE_BYTES = 1 << 20;
 
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
     private static final MinorVersion NEEDS_MAPPING = new MinorVersion(3, 6);
@@ -39,35 +41,38 @@ final class RestartHindrances {
     private RestartHindrances() {}
 
     /**
-     * The hindrances in its configuration alone; pure.
+     * Returns the blockers in the configuration. Performs no I/O.
      *
-     * @param config as it stands on the disk
+     * @param config the configuration on disk
      */
     static Stream<HostProblem> hindrances(DiscoveredMember member, MemberConfig config) {
         return Stream.concat(
                 Stream.of(
                                 newCluster(config),
-                                otherData(member, config),
+                                changedDataDirectory(member, config),
                                 emptyMapping(member, config),
                                 wrongValue(member, config))
                         .flatMap(Optional::stream),
                 OptionConflicts.of(config));
     }
 
-    /** The first thing that speaks against a start with what is on the disk now; pure. */
+    /**
+     * Returns the first blocker for a start with the binary and configuration on disk. Performs no
+     * I/O.
+     */
     static Optional<HostProblem> hindrance(DiscoveredMember member) {
-        return tooFar(member)
-                .or(() -> unprepared(member))
+        return skippedMinor(member)
+                .or(() -> missingCompatibilityFlag(member))
                 .or(() -> ofConfig(member))
-                .or(() -> full(member));
+                .or(() -> diskFull(member));
     }
 
-    /** The same whatever program is put there. */
+    /** Returns the first blocker in the configuration alone. */
     static Optional<HostProblem> ofConfig(DiscoveredMember member) {
         return minor(member).flatMap(m -> hindrances(member, member.config(m)).findFirst());
     }
 
-    /** The program's own refusal of its options; it is asked. */
+    /** Runs the installed binary to check that it accepts the configured options. */
     static Optional<HostProblem> refusal(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         DiscoveredMember.Program etcd = member.programs().get("etcd");
@@ -83,91 +88,92 @@ final class RestartHindrances {
                 .map(why ->
                         new HostProblem(
                                 etcd.path() + " rejects its options: " + why,
-                                "correct them: systemctl cat " + member.unit()));
+                                "fix the options; see systemctl cat " + member.unit()));
     }
 
-    /** The error with which an etcd binary rejects these flags; empty if it parses them. */
+    /**
+     * Returns the error with which an etcd binary rejects these flags; empty if it accepts them.
+     */
     static Optional<String> rejection(HostAccess host, String binary, List<String> flags)
             throws Failure, InterruptedException {
         Value[] arguments = ScriptFactory.values(Stream.concat(Stream.of(binary), flags.stream()));
         ScriptResult reply =
                 host.run(
-                        Script.of(MemberDiscovery.text("oracle.sh"), DEADLINE, arguments)
+                        Script.of(MemberDiscovery.text("oracle.sh"), TIMEOUT, arguments)
                                 .having(Script.Impact.NONE));
         return reply.ok() ? Optional.empty() : reply.lines().stream().findFirst();
     }
 
     /**
-     * That a downgrade is enabled on a cluster of 3.5, which tells nobody: a 3.5 that is stopped
-     * now does not start again, not even after the downgrade was called off.
+     * Checks for a downgrade enabled on a 3.5 cluster, which 3.5 does not report. A 3.5 member
+     * stopped in that state cannot start again, even after the downgrade is cancelled.
      */
     static Optional<HostProblem> pending(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         Optional<MinorVersion> now =
                 member.process().flatMap(RunningMember::version).map(MinorVersion::of);
-        boolean concerned = now.equals(Optional.of(OLDEST.next())) && now.equals(minor(member));
-        return concerned
+        boolean affected = now.equals(Optional.of(OLDEST.next())) && now.equals(minor(member));
+        return affected
                         && PendingDowngradeProbe.pending(
                                         host, connections, ClusterQuery.at(host, connections))
                                 == DowngradeStatus.ON
                 ? Optional.of(
                         new HostProblem(
-                                "a downgrade is enabled on the cluster, and etcd 3.5 does not start"
-                                        + " while it is",
+                                "a downgrade is enabled on the cluster, which prevents etcd 3.5 from starting",
                                 PendingDowngradeProbe.CALL_OFF))
                 : Optional.empty();
     }
 
     /**
-     * That the program which was put there ends on the member's log. Where such a one runs it has
-     * started with that log before.
+     * Checks whether the installed binary would crash on the member's WAL. Skipped if the same
+     * minor version is running, since it has already replayed that WAL.
      */
     static Optional<HostProblem> unreadableLog(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         Optional<VersionNumber> next = member.installed();
-        boolean comes =
+        boolean minorChanges =
                 member.process()
                         .flatMap(RunningMember::version)
                         .filter(now ->
                                 !next.map(MinorVersion::of)
                                         .equals(Optional.of(MinorVersion.of(now))))
                         .isPresent();
-        return comes && next.isPresent() && UnreadableWalEntries.stop(host, member, next.get())
+        return minorChanges
+                        && next.isPresent()
+                        && UnreadableWalEntries.stop(host, member, next.get())
                 ? Optional.of(
                         new HostProblem(
                                 next.get().written()
-                                        + " is installed, which ends on log entries that members of"
-                                        + " 3.5 wrote",
-                                "install 3.7.4 or later; or let "
+                                        + " is installed, which crashes on WAL entries written by 3.5 members",
+                                "install 3.7.4 or later; or run "
                                         + MinorVersion.of(next.get()).playbookBack()
-                                        + " leave them behind and restart the members"))
+                                        + ", which gets past those entries and restarts the members"))
                 : Optional.empty();
     }
 
-    /** The version whose rules its configuration is read by; empty where it is not known here. */
+    /** Returns the installed minor version; empty if it is unknown or unsupported. */
     static Optional<MinorVersion> minor(DiscoveredMember member) {
         return member.installed().map(MinorVersion::of).filter(m -> ConfigTranslator.knows(m, m));
     }
 
-    /**
-     * The problem of a full disk: when it starts, etcd makes room for its log anew, and ends where
-     * there is none.
-     */
-    private static Optional<HostProblem> full(DiscoveredMember member) {
+    /** Checks for a full disk: etcd preallocates a WAL file at startup, and exits if it cannot. */
+    private static Optional<HostProblem> diskFull(DiscoveredMember member) {
         return minor(member)
                 .flatMap(m -> member.dataFolder(member.config(m)))
-                .filter(d -> d.freeBytes() < LEAST_BYTES)
+                .filter(d -> d.freeBytes() < MIN_FREE_BYTES)
                 .map(d ->
                         new HostProblem(
-                                "the disk is full at "
+                                "the disk of the data directory "
                                         + d.path()
-                                        + ", where the member has its data: it would not start"
-                                        + " again",
-                                "free some space there first"));
+                                        + " is full: the member would not start again",
+                                "free some disk space first"));
     }
 
-    /** Left over from a disaster; etcd obeys it at each start, and asks nobody. */
+    /**
+     * Checks for force-new-cluster left over from a disaster recovery. etcd applies it at every
+     * start.
+     */
     private static Optional<HostProblem> newCluster(MemberConfig config) {
         return config.setting("force-new-cluster")
                 .filter(s -> !s.value().matches("(?i)(0|f|false|n|no|off)?"))
@@ -187,11 +193,12 @@ final class RestartHindrances {
                 .flatMap(m -> FileValueCheck.mistake(config, m))
                 .map(why ->
                         new HostProblem(
-                                why + "; it would end at once", "correct it, and try again"));
+                                why + "; etcd would exit at startup",
+                                "fix the option, then run again"));
     }
 
     /**
-     * The problem of a mapping of which all keys were taken away: since 3.6 etcd ends with "invalid
+     * Checks for an empty mapping, on which etcd 3.6 and later exit with "invalid
      * peer-transport-security" (server/embed/config.go, configFromFile).
      */
     private static Optional<HostProblem> emptyMapping(
@@ -201,15 +208,16 @@ final class RestartHindrances {
                 .flatMap(_ -> config.setting("peer-transport-security"))
                 .map(s ->
                         new HostProblem(
-                                s.place().at() + " is empty, and etcd does not start with that",
-                                "remove it, or write its keys below it"));
+                                s.place().at() + " is empty, which etcd rejects at startup",
+                                "remove it, or add its keys"));
     }
 
     /**
-     * The problem of another data folder: in an empty one a member begins anew, and one that is
-     * alone has lost all.
+     * Checks for a changed data directory. A member bootstraps again in an empty one, and a
+     * single-member cluster then loses all its data.
      */
-    private static Optional<HostProblem> otherData(DiscoveredMember member, MemberConfig config) {
+    private static Optional<HostProblem> changedDataDirectory(
+            DiscoveredMember member, MemberConfig config) {
         Optional<DataFolder> open = member.data().stream().filter(DataFolder::isOpen).findFirst();
         Optional<String> next =
                 member.process()
@@ -222,22 +230,25 @@ final class RestartHindrances {
                 ? Optional.empty()
                 : Optional.of(
                         new HostProblem(
-                                "the member has its data in "
+                                "the member's data is in "
                                         + open.get().path()
-                                        + ", and would be started without it, in "
+                                        + ", but it would restart without it, in "
                                         + next.get(),
                                 "set its data-dir to "
                                         + open.get().path()
                                         + "; to move the data, stop the member first"));
     }
 
-    /** Whether a path stands as it is; what its placeholders stand for only systemd can tell. */
+    /** Whether a value is free of variables and specifiers, which only systemd can expand. */
     static boolean isWhole(String path) {
         return !path.matches(".*[$%].*");
     }
 
-    /** Only with this option does etcd 3.4, from 3.4.32 on, start on what 3.5 wrote. */
-    private static Optional<HostProblem> unprepared(DiscoveredMember member) {
+    /**
+     * Checks for next-cluster-version-compatible, which etcd 3.4 (3.4.32 and later) needs to start
+     * on 3.5 data.
+     */
+    private static Optional<HostProblem> missingCompatibilityFlag(DiscoveredMember member) {
         Optional<MinorVersion> now =
                 member.process().flatMap(RunningMember::version).map(MinorVersion::of);
         Optional<VersionNumber> next =
@@ -245,26 +256,24 @@ final class RestartHindrances {
         if (next.isEmpty() || !now.equals(Optional.of(OLDEST.next()))) {
             return Optional.empty();
         }
-        boolean told =
+        boolean compatible =
                 member.config(OLDEST)
                         .value("next-cluster-version-compatible")
                         .filter(ProcessOptionsReader::isOn)
                         .isPresent();
-        return told
+        return compatible
                 ? Optional.empty()
                 : Optional.of(
                         new HostProblem(
-                                "it runs etcd 3.5, and "
+                                "etcd 3.5 is running, but "
                                         + next.get().written()
-                                        + " is installed, which does not start on data of 3.5"
-                                        + " without next-cluster-version-compatible",
-                                "to go down, run etcd-downgrade-3.5-to-3.4.yml; to stay at 3.5,"
-                                        + " install 3.5 again: "
+                                        + " is installed, which cannot start on 3.5 data without next-cluster-version-compatible",
+                                "to downgrade, run etcd-downgrade-3.5-to-3.4.yml; to stay at 3.5, reinstall 3.5: "
                                         + OLDEST.next().playbookBack()));
     }
 
-    /** Data goes one minor at a time. */
-    private static Optional<HostProblem> tooFar(DiscoveredMember member) {
+    /** Checks that the installed version is at most one minor version away from the running one. */
+    private static Optional<HostProblem> skippedMinor(DiscoveredMember member) {
         Optional<MinorVersion> now =
                 member.process().flatMap(RunningMember::version).map(MinorVersion::of);
         Optional<MinorVersion> next = member.installed().map(MinorVersion::of);
@@ -272,12 +281,14 @@ final class RestartHindrances {
                 ? Optional.empty()
                 : Optional.of(
                         new HostProblem(
-                                "it runs etcd "
+                                "etcd "
                                         + now.get()
-                                        + ", and "
+                                        + " is running, but "
                                         + next.get()
-                                        + " is installed, which does not start on data of "
+                                        + " is installed, which cannot start on data written by "
                                         + now.get(),
-                                "install " + now.get() + " again, and go one minor at a time"));
+                                "install "
+                                        + now.get()
+                                        + " again, and change one minor version at a time"));
     }
 }

@@ -3,12 +3,13 @@ package dev.rappel.modules.etcd.host;
 import java.util.Optional;
 
 /**
- * Whether the member runs what is on the disk.
+ * Whether a member needs a restart to pick up the binary and configuration on disk.
  *
- * @param oldProgram whether the process runs another program than the one on the disk, now or after
- *     what is planned before
- * @param oldConfig whether the configuration changed after the process was started, likewise
- * @param hindrance why it must not be started with what is on the disk
+ * @param oldProgram whether the running binary differs from the installed one, now or after earlier
+ *     planned acts
+ * @param oldConfig whether the configuration changed after the process started, now or after
+ *     earlier planned acts
+ * @param hindrance why it must not be started with the files on disk
  * @param started whether an earlier task of the plan starts or restarts it
  */
 public record RestartNeed(
@@ -33,7 +34,7 @@ public record RestartNeed(
                 RestartHindrances.hindrance(member));
     }
 
-    /** The same with what came out later. */
+    /** Returns a copy with this blocker, unless there already is one. */
     RestartNeed with(Optional<HostProblem> found) {
         return new RestartNeed(member, oldProgram, oldConfig, hindrance.or(() -> found), started);
     }

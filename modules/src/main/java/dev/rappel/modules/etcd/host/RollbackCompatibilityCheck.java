@@ -16,18 +16,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The program that a member ran before its restart, which a rollback would start again. On the way
- * up the data follows the last member within seconds, and no older etcd starts on it any more.
+ * Checks that a rollback can restart the previous binary. In an upgrade the storage version rises
+ * within seconds of the last member's restart, after which no older etcd can start.
  */
 public final class RollbackCompatibilityCheck {
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
-    /** The first patch of 3.4 that comes back from 3.5 (etcd.io/docs: downgrade to 3.4). */
-    private static final int RETURNS = 32;
+    /**
+     * The first 3.4 patch release that supports a downgrade from 3.5 (etcd.io/docs: downgrade to
+     * 3.4).
+     */
+    private static final int FIRST_DOWNGRADE_PATCH = 32;
 
     private RollbackCompatibilityCheck() {}
 
-    /** The newest minor on whose data it starts; empty where nothing is known of it. */
+    /** Returns the newest storage version that the process's binary can read; empty if unknown. */
     static Optional<MinorVersion> reads(RunningMember process) {
         boolean next =
                 ProcessOptionsReader.isOn(
@@ -39,11 +42,11 @@ public final class RollbackCompatibilityCheck {
     }
 
     /**
-     * Whether a 3.4 can never run again once a newer etcd has opened its data: it leaves marks of
-     * 3.5 there that go stale, and the next 3.5 would trust them (etcd-io/etcd#13514).
+     * Whether this 3.4 release must never run on data that a newer etcd has opened. It leaves stale
+     * 3.5 metadata behind, which the next 3.5 would trust (etcd-io/etcd#13514).
      */
     public static boolean isOneWay(VersionNumber previous) {
-        return MinorVersion.of(previous).equals(OLDEST) && previous.patch() < RETURNS;
+        return MinorVersion.of(previous).equals(OLDEST) && previous.patch() < FIRST_DOWNGRADE_PATCH;
     }
 
     /**
@@ -58,26 +61,26 @@ public final class RollbackCompatibilityCheck {
                 : refusal(ClusterQuery.at(host, connections), host.name(), start.reads().get());
     }
 
-    /** The refusal of a rollback that no etcd of before supports. */
+    /** Denies a rollback from 3.5 to a 3.4 release that does not support it. */
     static Optional<GuardVerdict> noWayBack(PlannedMemberStart start) {
         return start.previous()
                 .filter(RollbackCompatibilityCheck::isOneWay)
                 .filter(_ -> start.next().filter(v -> v.minor() > OLDEST.minor()).isPresent())
                 .map(previous ->
                         new GuardVerdict.Denied(
-                                "from 3.5 there is no safe way back to " + previous,
+                                "there is no safe rollback from 3.5 to " + previous,
                                 "fix what keeps the member from starting, start its unit, and run"
                                         + " etcd-upgrade-3.4-to-3.5.yml again",
                                 ModuleCall.nothing()));
     }
 
     /**
-     * The reason why the member must stay with the program that it has now.
+     * Denies the rollback if the data is too new for the previous binary.
      *
-     * @param reads the newest minor on whose data the old program starts
+     * @param reads the newest storage version that the previous binary can read
      */
     static Optional<GuardVerdict> refusal(ClusterState state, String host, MinorVersion reads) {
-        // A member that is down tells nothing, but the others' version is its own as well.
+        // A stopped member reports nothing, but the cluster version applies to it too.
         Stream<String> cluster =
                 state.answered().stream().map(MemberReport.Answered::clusterVersion);
         Stream<String> own = state.on(host).stream().flatMap(a -> a.status().storage().stream());
@@ -87,9 +90,10 @@ public final class RollbackCompatibilityCheck {
                 .filter(data -> data.compareTo(reads) > 0)
                 .map(data ->
                         new GuardVerdict.Denied(
-                                "the data is of %s by now, on which the etcd that ran before does not start"
+                                "the data is already at version %s, on which the previous etcd cannot start"
                                         .formatted(data),
-                                "to go on to %s: run %s again".formatted(data, data.playbookBack()),
+                                "to continue to %s: run %s again"
+                                        .formatted(data, data.playbookBack()),
                                 ModuleCall.nothing()));
     }
 }

@@ -7,15 +7,15 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The etcd that a way back to another minor starts on a host. */
+/** Selects the etcd version that a rollback to another minor version starts on a host. */
 public final class RollbackVersion {
     private RollbackVersion() {}
 
     /**
-     * Its version: the newest of that minor which is installed there or was kept; the release's
-     * where there is none, or where it is to come instead. Empty where nothing is known of it.
+     * Returns the newest installed or backed-up version of that minor; or the release's, if there
+     * is none or the release supersedes it. Empty if unknown.
      *
-     * @param release the version of the release that is given
+     * @param release the version of the given release archive
      */
     public static Optional<VersionNumber> of(
             DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
@@ -23,8 +23,8 @@ public final class RollbackVersion {
     }
 
     /**
-     * Whether a release comes although the host has an etcd of that minor: that one may end when it
-     * starts, on what members of 3.5 logged, and the release's does not.
+     * Whether to use the release although the host has a binary of that minor version: that binary
+     * may crash on WAL entries written by 3.5, and the release does not.
      */
     static boolean isOutdone(
             DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {

@@ -21,24 +21,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks the files that a member opens when it starts. One that runs may not have needed them for
- * long: it keeps its connections, and what was opened before.
+ * Checks the TLS files that a member loads at startup. A running member can hide broken ones,
+ * because it keeps its connections and the files that it has already loaded.
  */
 public final class StartupFilesCheck {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final long LARGEST = 1 << 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long MAX_FILE_BYTES = 1 << 20;
     private static final String PEER = "peer-";
 
     /**
-     * Of a pair with which etcd, since 3.5, calls others where the usual one is only for answering
+     * The option prefix of the separate key pair for outgoing connections, available since 3.5
      * (client/pkg/transport/listener.go, TLSInfo).
      */
     private static final String AS_CLIENT = "client-";
 
-    private static final String TO_RENEW =
-            "put back the files that were there before, and bring new ones with"
-                    + " etcd-renew-certificates.yml: it changes an authority step by step. Or have"
-                    + " a certificate made by the authority that the running members trust";
+    private static final String RENEWAL_HELP =
+            "restore the previous files and install the new ones with etcd-renew-certificates.yml, which rotates the CA in stages; or use a certificate issued by the CA that the running members trust";
 
     private final HostAccess host;
     private final MemberConfig config;
@@ -52,7 +50,9 @@ public final class StartupFilesCheck {
         this.process = process;
     }
 
-    /** Finds reasons why a running member would not reach the others again. */
+    /**
+     * Returns the reasons why a running member could not reconnect to its peers after a restart.
+     */
     public static List<HostProblem> findings(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
@@ -62,7 +62,7 @@ public final class StartupFilesCheck {
             return List.of();
         }
         StartupFilesCheck files = new StartupFilesCheck(host, config.get(), process.get());
-        files.closed();
+        files.checkReadable();
         var _ = files.pair("");
         var _ = files.pair(AS_CLIENT);
         var _ = files.certificates(files.read("trusted-ca-file"));
@@ -70,16 +70,16 @@ public final class StartupFilesCheck {
         if (files.path(PEER + AS_CLIENT + "cert-file").isPresent()) {
             own = files.pair(PEER + AS_CLIENT);
         }
-        List<X509Certificate> trusted = files.authorities();
+        List<X509Certificate> trusted = files.validCas();
         if (own.isPresent() && files.found.isEmpty()) {
-            files.greet(own.get().trusting(trusted), connections);
+            files.checkHandshakes(own.get().trusting(trusted), connections);
         }
         return List.copyOf(files.found);
     }
 
     /** Finds the files that the member's user cannot open. */
-    private void closed() throws Failure, InterruptedException {
-        List<Value> words = new ArrayList<>(List.of(new Value.Whole(process.pid())));
+    private void checkReadable() throws Failure, InterruptedException {
+        List<Value> arguments = new ArrayList<>(List.of(new Value.Whole(process.pid())));
         Stream.of(
                         "cert-file",
                         "key-file",
@@ -89,14 +89,17 @@ public final class StartupFilesCheck {
                 .flatMap(name -> Stream.of(name, PEER + name))
                 .flatMap(name -> path(name).stream())
                 .map(Value.Text::new)
-                .forEach(words::add);
-        if (words.size() == 1) {
+                .forEach(arguments::add);
+        if (arguments.size() == 1) {
             return;
         }
-        Script closed =
-                Script.of(MemberDiscovery.text("closed.sh"), DEADLINE, words.toArray(Value[]::new))
+        Script script =
+                Script.of(
+                                MemberDiscovery.text("closed.sh"),
+                                TIMEOUT,
+                                arguments.toArray(Value[]::new))
                         .having(Script.Impact.NONE);
-        host.run(closed)
+        host.run(script)
                 .out()
                 .lines()
                 .map(path ->
@@ -104,30 +107,29 @@ public final class StartupFilesCheck {
                                 path
                                         + " cannot be read by the member's user: it would not"
                                         + " start again",
-                                "check its owner and mode, and those of the folders above it"))
+                                "check its owner and mode, and those of its parent directories"))
                 .forEach(found::add);
     }
 
     /**
-     * The certificate that the member will show, with its key; empty where it shows none, and where
-     * the two are of no use.
+     * Loads and validates a certificate and its key; empty if they are not configured or unusable.
      *
-     * @param whom the beginning of the options that name the two
+     * @param prefix the prefix of the two options
      */
-    private Optional<PeerHandshake> pair(String whom) throws Failure, InterruptedException {
-        Optional<PemReader> cert = read(whom + "cert-file");
+    private Optional<PeerHandshake> pair(String prefix) throws Failure, InterruptedException {
+        Optional<PemReader> cert = read(prefix + "cert-file");
         List<X509Certificate> chain = certificates(cert);
-        if (whom.startsWith(PEER) && !chain.isEmpty()) {
-            expired(cert.orElseThrow().name(), chain.getFirst());
+        if (prefix.startsWith(PEER) && !chain.isEmpty()) {
+            checkExpiry(cert.orElseThrow().name(), chain.getFirst());
         }
-        Optional<PemReader> key = read(whom + "key-file");
+        Optional<PemReader> key = read(prefix + "key-file");
         if (chain.isEmpty() || key.isEmpty()) {
             return Optional.empty();
         }
         try {
-            PrivateKey secret = key.get().privateKey();
-            if (KeyPairCheck.of(secret, chain.getFirst().getPublicKey())) {
-                return Optional.of(new PeerHandshake(chain, secret, List.of()));
+            PrivateKey privateKey = key.get().privateKey();
+            if (KeyPairCheck.of(privateKey, chain.getFirst().getPublicKey())) {
+                return Optional.of(new PeerHandshake(chain, privateKey, List.of()));
             }
             found.add(
                     new HostProblem(
@@ -135,15 +137,15 @@ public final class StartupFilesCheck {
                                     + " is not the key of "
                                     + cert.orElseThrow().name()
                                     + ": etcd would not start with them",
-                            "put a certificate and its own key there"));
+                            "install a matching certificate and key"));
         } catch (Failure unusable) {
             found.add(unusable(unusable));
         }
         return Optional.empty();
     }
 
-    private void expired(String path, X509Certificate shown) {
-        Instant end = shown.getNotAfter().toInstant();
+    private void checkExpiry(String path, X509Certificate certificate) {
+        Instant end = certificate.getNotAfter().toInstant();
         if (end.isBefore(Instant.now())) {
             found.add(
                     new HostProblem(
@@ -170,31 +172,32 @@ public final class StartupFilesCheck {
                 why.help().isEmpty() ? "replace it with a valid one" : why.help());
     }
 
-    /** The authorities that count today: etcd knows nobody by one that has run out. */
-    private List<X509Certificate> authorities() throws Failure, InterruptedException {
+    /** Returns the peer CAs that have not expired. */
+    private List<X509Certificate> validCas() throws Failure, InterruptedException {
         Optional<PemReader> file = read(PEER + "trusted-ca-file");
         List<X509Certificate> all = certificates(file);
         Instant now = Instant.now();
-        List<X509Certificate> good =
+        List<X509Certificate> valid =
                 all.stream().filter(c -> c.getNotAfter().toInstant().isAfter(now)).toList();
-        if (good.isEmpty() && !all.isEmpty()) {
+        if (valid.isEmpty() && !all.isEmpty()) {
             found.add(
                     new HostProblem(
-                            "the authority in "
+                            "the CA in "
                                     + file.orElseThrow().name()
                                     + " expired on "
                                     + all.getLast().getNotAfter().toInstant()
-                                    + ": after a restart it would trust no other member",
+                                    + ": after a restart the member would trust no peer",
                             "replace it with etcd-renew-certificates.yml"));
         }
-        return good;
+        return valid;
     }
 
-    private void greet(PeerHandshake greeting, MemberAccessByHost connections)
+    private void checkHandshakes(PeerHandshake handshake, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         for (ListedMember other : others(connections)) {
             Optional<PeerHandshake.Refusal> refusal =
-                    greeting.with(host, other)
+                    handshake
+                            .with(host, other)
                             .filter(result ->
                                     result.cause() != PeerHandshake.Cause.CLOSED
                                             || !bindsSourceAddress());
@@ -205,7 +208,7 @@ public final class StartupFilesCheck {
         }
     }
 
-    /** Whether etcd calls from its advertised address, which our probe cannot imitate. */
+    /** Whether etcd connects from its advertised address, which the probe cannot imitate. */
     private boolean bindsSourceAddress() {
         return config.value("feature-gates")
                 .filter(gates -> gates.contains("SetMemberLocalAddr=true"))
@@ -216,51 +219,47 @@ public final class StartupFilesCheck {
         if (refusal.who() == PeerHandshake.Refused.THE_OTHER) {
             return new HostProblem(
                     "%s does not match the certificate of %s (%s): after a restart the two could not connect"
-                            .formatted(shown(PEER + "trusted-ca-file"), other, refusal.why()),
-                    TO_RENEW);
+                            .formatted(pathOrName(PEER + "trusted-ca-file"), other, refusal.why()),
+                    RENEWAL_HELP);
         } else if (refusal.cause() == PeerHandshake.Cause.EXPIRED) {
-            // This member's own dates are good, and so are those of the authority on its disk.
+            // Neither this member's certificate nor the CA on its disk has expired.
             return new HostProblem(
                     other
-                            + " still has an authority in memory that has run out, and would not let"
-                            + " this member in again",
-                    "once the renewed authority is on all hosts, restart etcd on all of them at the"
-                            + " same moment; clients wait for some seconds");
+                            + " still has an expired CA in memory, and would reject this member after a restart",
+                    "once the renewed CA is on all hosts, restart etcd on all of them at once; clients will wait for a few seconds");
         }
         return new HostProblem(
                 "%s refuses %s (%s): the other members would refuse it after a restart"
-                        .formatted(other, shown(PEER + "cert-file"), refusal.why()),
+                        .formatted(other, pathOrName(PEER + "cert-file"), refusal.why()),
                 refusal.cause() == PeerHandshake.Cause.CLOSED
                         ? "see the reason on "
                                 + other
                                 + ": journalctl -u etcd | grep 'rejected connection'"
-                        : TO_RENEW);
+                        : RENEWAL_HELP);
     }
 
-    /**
-     * The other members as this one knows them; empty where it cannot be asked, which other checks
-     * report.
-     */
+    /** Returns the member's peers; empty if it cannot be queried, which other checks report. */
     private List<ListedMember> others(MemberAccessByHost connections)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             long own = rpc.status().id();
             return rpc.members().stream().filter(m -> m.id() != own).toList();
-        } catch (Failure silent) {
-            if (silent.kind() == Failure.Kind.UNREACHABLE) {
-                throw silent;
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
             }
             return List.of();
         }
     }
 
-    private String shown(String name) {
+    private String pathOrName(String name) {
         return path(name).orElse(name);
     }
 
     private Optional<PemReader> read(String name) throws Failure, InterruptedException {
         Optional<String> path = path(name);
-        Optional<byte[]> text = path.isEmpty() ? Optional.empty() : host.read(path.get(), LARGEST);
+        Optional<byte[]> text =
+                path.isEmpty() ? Optional.empty() : host.read(path.get(), MAX_FILE_BYTES);
         return text.map(bytes -> new PemReader(path.orElseThrow(), bytes));
     }
 

@@ -13,16 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Checks the folder in which a member would look for its log when it is started again, and the
- * addresses at which it would listen. One that runs has both from its last start, whatever its
- * configuration says by now.
+ * Checks the WAL directory and the listen addresses that a member would use after a restart. A
+ * running member still uses those of its last start, even if the configuration has changed.
  */
 public final class StartupPlacesCheck {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /**
-     * An address in a URL; etcd listens at no names. One of IPv4 in the form of IPv6 is left out.
-     */
+    /** Captures the IP address and port of a listen URL. IPv4-mapped IPv6 addresses are skipped. */
     private static final Pattern ADDRESS =
             Pattern.compile("https?://(\\[[0-9a-fA-F:]+]|[0-9.]+):(\\d+)");
 
@@ -37,7 +34,9 @@ public final class StartupPlacesCheck {
         this.process = process;
     }
 
-    /** Finds reasons why a running member would not start again, or not as the one that it was. */
+    /**
+     * Returns the reasons why a running member would fail to restart, or restart without its WAL.
+     */
     public static List<HostProblem> findings(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         Optional<DiscoveredMember.RunningMember> process = member.process();
@@ -51,64 +50,69 @@ public final class StartupPlacesCheck {
     }
 
     private List<HostProblem> findings(HostAccess host) throws Failure, InterruptedException {
-        String log = log().orElse("");
-        List<Value> words = new ArrayList<>();
-        words.add(new Value.Whole(process.pid()));
-        words.add(new Value.Text(log));
+        String walDirectory = walDirectory().orElse("");
+        List<Value> arguments = new ArrayList<>();
+        arguments.add(new Value.Whole(process.pid()));
+        arguments.add(new Value.Text(walDirectory));
         Stream.of("client", "peer", "client-http", "metrics")
-                .flatMap(whom -> config.value("listen-" + whom + "-urls").stream())
+                .flatMap(listener -> config.value("listen-" + listener + "-urls").stream())
                 .flatMap(urls -> ADDRESS.matcher(urls).results())
                 .forEach(url -> {
-                    words.add(new Value.Text(url.group(1).replaceAll("[\\[\\]]", "")));
-                    words.add(new Value.Text(url.group(2)));
+                    arguments.add(new Value.Text(url.group(1).replaceAll("[\\[\\]]", "")));
+                    arguments.add(new Value.Text(url.group(2)));
                 });
         Script script =
-                Script.of(MemberDiscovery.text("places.sh"), DEADLINE, words.toArray(Value[]::new))
+                Script.of(
+                                MemberDiscovery.text("places.sh"),
+                                TIMEOUT,
+                                arguments.toArray(Value[]::new))
                         .having(Script.Impact.NONE);
         return host.run(script)
                 .out()
                 .lines()
                 .distinct()
-                .map(line -> problem(line.split(" ", 2), log))
+                .map(line -> problem(line.split(" ", 2), walDirectory))
                 .toList();
     }
 
-    /** The folder in which the member would look for its log; empty where nobody can tell. */
-    private Optional<String> log() {
-        String own = config.value("wal-dir").orElse("");
-        // One that would not find its database either is another problem.
-        return own.isEmpty()
+    /** Returns the WAL directory of the next start; empty if it cannot be determined. */
+    private Optional<String> walDirectory() {
+        String configured = config.value("wal-dir").orElse("");
+        // A changed data directory is reported by another check.
+        return configured.isEmpty()
                 ? member.dataFolder(process.dataDir(config::value))
                         .filter(DiscoveredMember.DataFolder::isOpen)
                         .map(data -> data.path() + "/member/wal")
-                : Optional.of(own).filter(RestartHindrances::isWhole).map(process::absolute);
+                : Optional.of(configured).filter(RestartHindrances::isWhole).map(process::absolute);
     }
 
     /**
-     * Without its log etcd begins anew, with its database or without it
-     * (server/etcdserver/bootstrap.go, bootstrapCluster).
+     * Converts a line of {@code places.sh}. Without its WAL, etcd bootstraps again even if the
+     * database exists (server/etcdserver/bootstrap.go, bootstrapCluster).
      */
-    private static HostProblem problem(String[] told, String log) {
-        return switch (told[0]) {
+    private static HostProblem problem(String[] fields, String walDirectory) {
+        return switch (fields[0]) {
             case "log" ->
                     new HostProblem(
-                            "the member has its log in "
-                                    + told[1]
-                                    + ", and would be started without it, in "
-                                    + log,
+                            "the member's WAL is in "
+                                    + fields[1]
+                                    + ", but it would restart without it, in "
+                                    + walDirectory,
                             "set its wal-dir to "
-                                    + told[1]
-                                    + "; to move the log, stop the member first");
-            case "absent" -> unbindable(told[1] + ", which is no address of this host");
+                                    + fields[1]
+                                    + "; to move the WAL, stop the member first");
+            case "absent" -> unbindable(fields[1] + ", which is not an address of this host");
             default ->
                     unbindable(
-                            "port " + told[1].replaceFirst(" ", ", where ") + " listens already");
+                            "port "
+                                    + fields[1].replaceFirst(" ", ", where ")
+                                    + " is already listening");
         };
     }
 
     private static HostProblem unbindable(String where) {
         return new HostProblem(
-                "the member is to listen at " + where + ": it would not start again",
+                "the member is configured to listen on " + where + ": it would not start again",
                 "correct its listen-…-urls");
     }
 }

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A static pod, as kubeadm makes it: the kubelet runs etcd by a manifest in a folder, and starts it
- * anew as soon as that changes. So all changes go into a draft, which takes the manifest's place
- * when the member may stop.
+ * A kubeadm-style static pod. The kubelet restarts etcd as soon as its manifest changes, so all
+ * edits go to a draft, which replaces the manifest once the member may be restarted.
  */
 final class StaticPod implements Supervisor {
     private static final Duration MARGIN = Duration.ofSeconds(60);
@@ -21,7 +20,7 @@ final class StaticPod implements Supervisor {
         if (!member.property("Kubelet").equals("active")) {
             return Optional.of(
                     new HostProblem(
-                            "kubelet does not run, which starts the member by "
+                            "kubelet is not running, so it cannot start the member from "
                                     + member.property("Manifest"),
                             "start it: systemctl start kubelet"));
         }
@@ -30,21 +29,21 @@ final class StaticPod implements Supervisor {
                     OtherEtcdInstances.parse("managed " + member.property("Owner"));
             return Optional.of(new HostProblem(other.why("etcd", false), other.help()));
         }
-        String rivals = member.property("Rivals");
-        return rivals.isEmpty()
+        String otherManifests = member.property("Rivals");
+        return otherManifests.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new HostProblem(
-                                "the kubelet takes etcd from "
+                                "the kubelet has several etcd manifests: "
                                         + member.property("Manifest")
-                                        + " and from "
-                                        + rivals.replace(" ", " and "),
-                                "move all but one out of that folder"));
+                                        + " and "
+                                        + otherManifests.replace(" ", " and "),
+                                "move all but one out of that directory"));
     }
 
     /**
-     * Whether the host's API server runs; empty where it has none. That of kubeadm speaks to the
-     * member on its own host alone, and fails while that is away.
+     * Whether the host's API server is running; empty if it has none. A kubeadm API server uses
+     * only the local member, and fails while that is down.
      */
     static Optional<Boolean> hasApiServer(DiscoveredMember member) {
         return Optional.of(member.property("ApiServer"))
@@ -58,23 +57,23 @@ final class StaticPod implements Supervisor {
     }
 
     @Override
-    public Step start(DiscoveredMember member, MemberTimeouts limits) {
+    public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
         return MemberScripts.pod(
                 "pod-start.sh",
-                limits.together().plus(MARGIN),
+                timeouts.together().plus(MARGIN),
                 member.unit(),
-                Long.toString(Math.max(1, limits.start().toSeconds())));
+                Long.toString(Math.max(1, timeouts.start().toSeconds())));
     }
 
     @Override
-    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts limits) {
+    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts) {
         return Optional.empty();
     }
 
-    /** The kubelet itself stops what runs when the manifest of before is back. */
+    /** Needs no stop step: the kubelet stops the pod when the previous manifest is restored. */
     @Override
-    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts limits) {
-        return new Undo.Steps(List.of(), List.of(start(member, limits)));
+    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
+        return new Undo.Steps(List.of(), List.of(start(member, timeouts)));
     }
 
     @Override

@@ -7,41 +7,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The program that runs a member on its host. Modules change a member through it alone, so that
- * none of them has to know whether a unit starts etcd or something else does.
+ * The process manager of a member: systemd or the kubelet. Modules change a member only through
+ * this interface, so they need not know which one it is.
  */
 interface Supervisor {
-    /** The reason why it runs no such member, or cannot change it now. */
+    /** Returns why this supervisor cannot manage the member now. */
     Optional<HostProblem> refusal(DiscoveredMember member);
 
-    /** What an act interrupts when it stops the member. */
+    /** Returns the unit or container that stopping the member disrupts. */
     Disruption.Target target(DiscoveredMember member);
 
-    /** Starts the member with what is on the disk, or restarts it, and waits until it has begun. */
-    Step start(DiscoveredMember member, MemberTimeouts limits);
+    /**
+     * Returns a step that starts or restarts the member with the files on disk, and waits for it to
+     * start.
+     */
+    Step start(DiscoveredMember member, MemberTimeouts timeouts);
 
     /**
      * Stops the member and waits until it has exited; empty if this supervisor cannot keep it
      * stopped.
      */
-    Optional<Step> stop(DiscoveredMember member, MemberTimeouts limits);
-
-    /** Brings the member back with the program and the files of before, once those are back. */
-    Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts limits);
+    Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts);
 
     /**
-     * Fails with the member's last words once it has ended again.
+     * Returns the rollback steps that restart the member once its binary and files are restored.
+     */
+    Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts);
+
+    /**
+     * Returns a step that fails with the member's last log lines if it has exited.
      *
-     * @param name the member's own, as {@link DiscoveredMember#unit} has it
+     * @param name the member's {@link DiscoveredMember#unit}
      */
     Step watch(String name);
 
-    /** The command that shows what the member has said. */
+    /** Returns the command that shows the member's log. */
     String log(String name);
 
-    /** Steps that come before its configuration is edited. */
+    /** Returns the steps to run before the configuration is edited. */
     List<Step> beforeEdit(DiscoveredMember member);
 
-    /** The way to another version of its program. */
+    /** Returns the strategy for changing the member's etcd version. */
     ProgramReplacement programs(LocalReleaseCache releases);
 }

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A unit of systemd that starts etcd, itself or with a script around it. */
+/** A systemd unit that starts etcd, directly or through a wrapper script. */
 final class SystemdUnit implements Supervisor {
-    /** The time that systemd itself takes, besides the waiting. */
+    /** Extra time for systemd itself, on top of the member's timeouts. */
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
     @Override
@@ -34,33 +34,33 @@ final class SystemdUnit implements Supervisor {
     }
 
     @Override
-    public Step start(DiscoveredMember member, MemberTimeouts limits) {
-        return control(member, limits, member.process().isPresent() ? "restart" : "start");
+    public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
+        return control(member, timeouts, member.process().isPresent() ? "restart" : "start");
     }
 
     @Override
-    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts limits) {
-        return Optional.of(control(member, limits, "stop"));
+    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts) {
+        return Optional.of(control(member, timeouts, "stop"));
     }
 
     @Override
-    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts limits) {
-        // A member that did not run before is left as it was.
+    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
+        // A member that was stopped before stays stopped.
         return new Undo.Steps(
-                List.of(control(member, limits, "stop")),
+                List.of(control(member, timeouts, "stop")),
                 member.process().isPresent()
-                        ? List.of(control(member, limits, "back"))
+                        ? List.of(control(member, timeouts, "back"))
                         : List.of());
     }
 
-    private static Step control(DiscoveredMember member, MemberTimeouts limits, String how) {
+    private static Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
         return MemberScripts.start(
-                limits.together().plus(MARGIN),
+                timeouts.together().plus(MARGIN),
                 member.unit(),
-                seconds(limits.start()),
-                how,
+                seconds(timeouts.start()),
+                action,
                 member.installed().map(VersionNumber::written).orElse(""),
-                seconds(limits.stop()),
+                seconds(timeouts.stop()),
                 member.process()
                         .flatMap(RollbackCompatibilityCheck::reads)
                         .map(MinorVersion::toString)

@@ -18,28 +18,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Entries that members of 3.5 wrote into a member's log. They log a member's attributes and the
- * cluster's version as requests of the v2 interface (v3.5.33: server/etcdserver/server.go,
- * publish), and 3.7.0 to 3.7.3 end where they meet one: "unmarshal should never fail". A start
- * reads the log from the newest raft snapshot on.
+ * Finds WAL entries written by 3.5 that crash etcd 3.7.0 to 3.7.3 with "unmarshal should never
+ * fail". 3.5 logs member attributes and the cluster version as v2 API requests (v3.5.33:
+ * server/etcdserver/server.go, publish). At startup etcd replays the WAL from the newest raft
+ * snapshot.
  */
 public final class UnreadableWalEntries {
-    private static final Duration DEADLINE = Duration.ofMinutes(2);
-    private static final MinorVersion CANNOT_READ = new MinorVersion(3, 7);
-    private static final int READS_AGAIN = 4;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final MinorVersion AFFECTED_MINOR = new MinorVersion(3, 7);
+    private static final int FIRST_FIXED_PATCH = 4;
 
     /**
-     * Requests for members' attributes and the cluster's version, as {@link #isInLog} takes them.
+     * The {@link #isInLog} pattern for requests that set member attributes or the cluster version.
      */
     static final String METADATA = "PUT\\032./0/[vm]";
 
     /**
-     * Prints the bytes before the method of the newest such request. For grep zeros end lines: a
-     * log file begins as 64 MiB of them, which would be one line, and the length of a path may be
-     * that of a line's end. A file's name ends with the index of its first entry, so what lies
-     * before the snapshot need not be read.
+     * Prints the bytes that precede the method of the newest matching request. NUL and newline are
+     * translated for grep: a WAL file is preallocated as 64 MiB of zeros, which would be a single
+     * line, and a path's length byte may equal a newline. A file name ends with the index of its
+     * first entry, so files older than the snapshot are skipped.
      */
-    private static final String LAST =
+    private static final String FIND_LAST_REQUEST =
             """
             cd -- "$1" || exit 1
             request=$(printf "$2")
@@ -54,7 +54,7 @@ public final class UnreadableWalEntries {
             done
             """;
 
-    /** The end of an entry's index and of its data's length; then the request's number. */
+    /** Matches the protobuf fields before the method: entry index, data length and request ID. */
     private static final Pattern REQUEST =
             Pattern.compile(
                     "\\x18([\\x80-\\xff]*[\\x00-\\x7f])\\x22[\\x80-\\xff]*[\\x00-\\x7f]"
@@ -64,28 +64,28 @@ public final class UnreadableWalEntries {
     private UnreadableWalEntries() {}
 
     /**
-     * Whether a program would end when it starts on the data of a member that runs an older one, or
-     * ran it last.
+     * Whether this version would crash at startup on the WAL of a member that runs, or last ran, an
+     * older one.
      */
-    public static boolean stop(HostAccess host, DiscoveredMember member, VersionNumber program)
+    public static boolean stop(HostAccess host, DiscoveredMember member, VersionNumber version)
             throws Failure, InterruptedException {
         Optional<MinorVersion> now =
                 member.process()
                         .flatMap(RunningMember::version)
                         .or(member::installed)
                         .map(MinorVersion::of);
-        if (!stops(program) || now.isEmpty()) {
+        if (!stops(version) || now.isEmpty()) {
             return false;
         }
         return isInLog(host, member, now.get(), METADATA);
     }
 
     /**
-     * Whether a start would read such a request from a member's log.
+     * Whether the next start would replay a matching request from the member's WAL.
      *
-     * @param now the minor that its configuration is for
-     * @param request its method and its path, as grep -E has them, with {@code \032} and the path's
-     *     length in between
+     * @param now the minor version that the member is configured for
+     * @param request a {@code grep -E} pattern for the method and path, separated by {@code \032}
+     *     and the path's length
      */
     static boolean isInLog(
             HostAccess host, DiscoveredMember member, MinorVersion now, String request)
@@ -104,7 +104,7 @@ public final class UnreadableWalEntries {
         return newest(host, log, request, snapshot) > snapshot;
     }
 
-    /** The folder with a member's data. */
+    /** Returns the data directory in use, or else the configured one. */
     static Optional<DataFolder> data(DiscoveredMember member, MemberConfig config) {
         return member.data().stream()
                 .filter(DataFolder::isOpen)
@@ -112,25 +112,26 @@ public final class UnreadableWalEntries {
                 .or(() -> member.dataFolder(config));
     }
 
-    /** Whether a program ends on what members of 3.5 logged. */
-    public static boolean stops(VersionNumber program) {
-        return MinorVersion.of(program).equals(CANNOT_READ) && program.patch() < READS_AGAIN;
+    /** Whether this version crashes on WAL entries written by 3.5. */
+    public static boolean stops(VersionNumber version) {
+        return MinorVersion.of(version).equals(AFFECTED_MINOR)
+                && version.patch() < FIRST_FIXED_PATCH;
     }
 
     /**
-     * The log index of the newest such request; 0 where there is none.
+     * Returns the raft index of the newest matching request, or 0 if there is none.
      *
-     * @param folder where the member has its log
+     * @param walDirectory the WAL directory
      * @param request as for {@link #isInLog}
-     * @param snapshot the index from which on the log counts
+     * @param snapshot the raft index of the newest snapshot; older WAL files are skipped
      */
-    static long newest(HostAccess host, String folder, String request, long snapshot)
+    static long newest(HostAccess host, String walDirectory, String request, long snapshot)
             throws Failure, InterruptedException {
         Script last =
                 Script.of(
-                                LAST,
-                                DEADLINE,
-                                new Value.Text(folder),
+                                FIND_LAST_REQUEST,
+                                TIMEOUT,
+                                new Value.Text(walDirectory),
                                 new Value.Text(request),
                                 new Value.Text("%016x".formatted(snapshot)))
                         .having(Script.Impact.NONE);
@@ -138,19 +139,19 @@ public final class UnreadableWalEntries {
         if (!reply.ok()) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the log of etcd on " + host.name() + " cannot be read")
+                            "the etcd WAL on " + host.name() + " cannot be read")
                     .why(reply.err().strip())
                     .help("run the task with `become: true`");
         }
         return index(reply.out());
     }
 
-    /** Reads the index from what stands before a request's method, in hexadecimal; pure. */
+    /** Parses the raft index from a hex dump of the bytes before a request's method. */
     static long index(String dump) {
         byte[] bytes = HexFormat.of().parseHex(dump.replaceAll("\\s+", ""));
         Matcher entry = REQUEST.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
         if (!entry.find()) {
-            return 0; // something else that looks like one
+            return 0; // a false match, not a v2 request
         }
         long index = 0;
         String digits = entry.group(1);

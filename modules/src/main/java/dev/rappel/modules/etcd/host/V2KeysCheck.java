@@ -11,64 +11,62 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Finds what clients did by the interface of etcd 2, as flannel does. A 3.5 keeps their keys,
- * whether it still has that interface or not, and 3.6 ends when it starts with them (v3.6.17:
- * server/storage/util.go, AssertNoV2StoreContent, and server/etcdserver/apply_v2.go).
+ * Finds data written through the v2 API, for example by flannel. 3.5 keeps v2 keys even with that
+ * API disabled, and 3.6 exits at startup if there are any (v3.6.17: server/storage/util.go,
+ * AssertNoV2StoreContent, and server/etcdserver/apply_v2.go).
  */
 public final class V2KeysCheck {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final MinorVersion LAST_WITH_THEM = new MinorVersion(3, 5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final MinorVersion LAST_V2_MINOR = new MinorVersion(3, 5);
 
-    /** Raft snapshots hold them as JSON; below /0 are the members, and below /2 users and roles. */
+    /**
+     * Raft snapshots store v2 keys as JSON: members under /0, keys under /1, users and roles under
+     * /2.
+     */
     private static final String IN_SNAPSHOT =
             "grep -qE '\"Path\":\"/(1|2/[a-z]+)/' -- \"$1\" && echo yes; exit 0";
 
     /**
-     * Also questions: with enable-v2 each one for a member's health is such a request (v3.5.36:
-     * server/etcdserver/api/etcdhttp/health.go, checkV2API), and 3.6 ends on them, too.
+     * Also matches quorum reads, which crash 3.6 too. With enable-v2 every health check is one
+     * (v3.5.36: server/etcdserver/api/etcdhttp/health.go, checkV2API).
      */
     private static final String IN_LOG = "PUT\\032./[12]/|(QGET|POST|DELETE)\\032";
 
     private V2KeysCheck() {}
 
     /**
-     * The problem that a member could not start with the next version.
+     * Returns a problem if v2 data would keep the member from starting with the next version.
      *
-     * @param to the minor that comes
+     * @param to the target minor version
      */
     public static Optional<HostProblem> problem(
             HostAccess host, DiscoveredMember member, MinorVersion to)
             throws Failure, InterruptedException {
-        boolean concerned =
-                to.equals(LAST_WITH_THEM.next())
+        boolean affected =
+                to.equals(LAST_V2_MINOR.next())
                         && member.process()
                                 .flatMap(RunningMember::version)
                                 .map(MinorVersion::of)
-                                .filter(LAST_WITH_THEM::equals)
+                                .filter(LAST_V2_MINOR::equals)
                                 .isPresent();
-        return concerned && (isInSnapshot(host, member) || isInLog(host, member))
+        return affected && (isInSnapshot(host, member) || isInLog(host, member))
                 ? Optional.of(
                         new HostProblem(
-                                "its data has keys of etcd 2, or its log requests for them, with"
-                                        + " which etcd "
+                                "it has v2 keys in its data or v2 requests in its WAL, so etcd "
                                         + to
-                                        + " does not start",
-                                "delete the keys with an etcdctl of 3.5 or older (ETCDCTL_API=2 etcdctl"
-                                        + " ls, rm --recursive, user remove, role remove), for which"
-                                        + " members need enable-v2; then restart all members without"
-                                        + " it and with a snapshot-count of 10, write 20 keys, and"
-                                        + " run this again"))
+                                        + " would not start",
+                                "delete the keys with etcdctl 3.5 or older (ETCDCTL_API=2 etcdctl ls, rm --recursive, user remove, role remove), which requires enable-v2 on the members; then restart all members without it and with a snapshot-count of 10, write 20 keys, and run this again"))
                 : Optional.empty();
     }
 
     /**
-     * A log that cannot be read, or not in time, is no reason to refuse: few clusters have such
-     * keys, and a member that does not start with them is put back.
+     * An unreadable WAL or a timeout does not block the upgrade: few clusters have v2 keys, and a
+     * member that fails to start is rolled back.
      */
     private static boolean isInLog(HostAccess host, DiscoveredMember member)
             throws InterruptedException {
         try {
-            return UnreadableWalEntries.isInLog(host, member, LAST_WITH_THEM, IN_LOG);
+            return UnreadableWalEntries.isInLog(host, member, LAST_V2_MINOR, IN_LOG);
         } catch (Failure e) {
             return false;
         }
@@ -77,14 +75,14 @@ public final class V2KeysCheck {
     private static boolean isInSnapshot(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         Optional<DataFolder> data =
-                UnreadableWalEntries.data(member, member.config(LAST_WITH_THEM))
-                        .filter(folder -> !folder.snapshot().isEmpty());
+                UnreadableWalEntries.data(member, member.config(LAST_V2_MINOR))
+                        .filter(directory -> !directory.snapshot().isEmpty());
         if (data.isEmpty()) {
             return false;
         }
         String newest = data.get().path() + "/member/snap/" + data.get().snapshot();
         Script search =
-                Script.of(IN_SNAPSHOT, DEADLINE, new Value.Text(newest)).having(Script.Impact.NONE);
+                Script.of(IN_SNAPSHOT, TIMEOUT, new Value.Text(newest)).having(Script.Impact.NONE);
         return !host.run(search).out().isBlank();
     }
 }

@@ -9,22 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything on one host that would refuse a change of etcd's version, found before it begins. */
+/** Preflight checks on one host for a change of the etcd version. */
 public final class VersionChangeCheck {
-    /** The size of the three programs, kept old ones included. */
-    private static final long PROGRAM_BYTES = 250L << 20;
+    /** The space needed for the three binaries and their backups. */
+    private static final long BINARY_BYTES = 250L << 20;
 
     private VersionChangeCheck() {}
 
     /**
-     * All findings at once.
+     * Returns all problems found.
      *
-     * @param from the minor that the configuration is written for
-     * @param to the minor that comes; the same as {@code from} for a change of the patch
-     * @param space how many times the size of the database must be free where it lies
+     * @param from the minor version that the configuration is written for
+     * @param to the target minor version; equals {@code from} for a patch update
+     * @param freeSpaceFactor the free space required in the data directory, as a multiple of the
+     *     database size
      */
     public static List<HostProblem> of(
-            DiscoveredMember member, MinorVersion from, MinorVersion to, double space) {
+            DiscoveredMember member, MinorVersion from, MinorVersion to, double freeSpaceFactor) {
         List<HostProblem> found = new ArrayList<>();
         Optional<HostProblem> unusable = member.supervisor().refusal(member);
         if (unusable.isPresent()) {
@@ -39,8 +40,8 @@ public final class VersionChangeCheck {
         if (!ConfigTranslator.knows(from, to)) {
             found.add(
                     new HostProblem(
-                            "there is no way from etcd " + from + " to " + to,
-                            "go one minor version at a time, between 3.4 and 3.7"));
+                            "cannot change directly from etcd " + from + " to " + to,
+                            "change one minor version at a time, between 3.4 and 3.7"));
             return found;
         }
         if (!member.programs().containsKey("etcd")) {
@@ -51,9 +52,13 @@ public final class VersionChangeCheck {
         MemberConfig config = member.config(from);
         ConfigTranslator.translate(config, from, to).refusals().forEach(r -> found.add(problem(r)));
         RestartHindrances.hindrances(member, config).forEach(found::add);
-        room(member, config, space, found);
-        if (from.equals(to) || !isReady(member, to)) { // there is no telling which patch comes
-            roomForPrograms(member, found);
+        checkDataSpace(member, config, freeSpaceFactor, found);
+        if (from.equals(to)
+                || !isReady(
+                        member,
+                        to)) { // in a patch update the target release is unknown here, so assume an
+                               // upload
+            checkBinarySpace(member, found);
         }
         return found;
     }
@@ -80,7 +85,7 @@ public final class VersionChangeCheck {
                         ? List.of()
                         : translation.refusals().stream().map(VersionChangeCheck::problem).toList();
             }
-            // The options of today's process are gone after the first restart.
+            // The options of the current process no longer apply after the first restart.
             predicted = ConfigFileInstaller.promised(predicted, translation).stopped();
         }
         return List.of();
@@ -91,49 +96,47 @@ public final class VersionChangeCheck {
                 refusal.setting() + " (" + refusal.where() + "): " + refusal.why(), refusal.help());
     }
 
-    /** The problem that systemd knows no such unit, with what runs etcd there. */
+    /** Reports that the unit does not exist, and how etcd runs on the host instead. */
     static HostProblem noUnit(DiscoveredMember member) {
         OtherEtcdInstances other = member.elsewhere();
         return new HostProblem(other.why(member.unit(), false), other.help());
     }
 
-    /** The problem that the unit starts no program that could be replaced. */
+    /** Reports that the unit starts no etcd binary that could be replaced. */
     static HostProblem noProgram(DiscoveredMember member) {
         OtherEtcdInstances other = member.elsewhere();
         return member.property(DiscoveredMember.ELSEWHERE).isEmpty()
                 ? new HostProblem(
-                        member.unit() + " does not start an etcd of this host",
-                        "let ExecStart name etcd itself; containers, images and scripts in its name"
-                                + " are not handled")
+                        member.unit() + " does not start an etcd binary installed on this host",
+                        "point ExecStart at the etcd binary; containers, images and scripts named etcd are not supported")
                 : new HostProblem(other.why(member.unit(), true), other.help());
     }
 
-    /** The reason why no program can take the place of etcd's. */
+    /** Reports an install directory that is not writable. */
     static Optional<HostProblem> fixed(DiscoveredMember member) {
         return member.fixed()
-                .map(folder ->
+                .map(directory ->
                         new HostProblem(
-                                "cannot write to " + folder + ", where etcd is installed",
+                                "cannot write to " + directory + ", where etcd is installed",
                                 "make it writable: its file system is read-only, or its attributes"
                                         + " forbid it"));
     }
 
-    /** The reason why no program can be staged and verified. */
+    /** Reports a staging directory that is mounted noexec. */
     static Optional<HostProblem> barred(DiscoveredMember member) {
         return member.barred()
-                .map(folder ->
+                .map(directory ->
                         new HostProblem(
-                                "no program can be started from "
-                                        + folder
-                                        + ", where the new ones are tried: its file system is"
-                                        + " mounted with noexec",
-                                "mount it with exec, or put a file system with exec at "
+                                "cannot run binaries from "
+                                        + directory
+                                        + ", where new ones are staged: its file system is mounted with noexec",
+                                "remount it with exec, or mount a file system with exec at "
                                         + BinaryModule.FOLDER));
     }
 
     /**
-     * The reason why a member must stay that is the last one with an API server; empty where others
-     * have one that runs, and where there never was another.
+     * Reports that the member backs the last running API server. Empty if another one is running,
+     * or if no other host has one.
      */
     public static Optional<HostProblem> lastApiServer(
             DiscoveredMember member, List<DiscoveredMember> others) {
@@ -143,14 +146,16 @@ public final class VersionChangeCheck {
         return runs && !rest.isEmpty() && !rest.contains(true)
                 ? Optional.of(
                         new HostProblem(
-                                "its API server is the only one that runs, and fails while the"
-                                        + " member is down",
-                                "start those of the other control-plane nodes first"))
+                                "its API server is the only one running, and would fail while the member is down",
+                                "start the API servers on the other control-plane nodes first"))
                 : Optional.empty();
     }
 
-    private static void room(
-            DiscoveredMember member, MemberConfig config, double space, List<HostProblem> found) {
+    private static void checkDataSpace(
+            DiscoveredMember member,
+            MemberConfig config,
+            double freeSpaceFactor,
+            List<HostProblem> found) {
         Optional<DiscoveredMember.DataFolder> data = member.dataFolder(config);
         if (data.isEmpty() && config.trouble().isEmpty()) {
             found.add(
@@ -160,20 +165,20 @@ public final class VersionChangeCheck {
                                     + " was not found",
                             "start the member once, or correct its data-dir"));
         }
-        data.filter(d -> d.freeBytes() < d.dbBytes() * space)
+        data.filter(d -> d.freeBytes() < d.dbBytes() * freeSpaceFactor)
                 .ifPresent(d ->
                         found.add(
                                 new HostProblem(
-                                        "only %s are free at %s, whose database has %s"
+                                        "only %s free at %s, where the database takes %s"
                                                 .formatted(
                                                         mib(d.freeBytes()),
                                                         d.path(),
                                                         mib(d.dbBytes())),
                                         "free %s times the size of the database, or set etcd_free_space"
-                                                .formatted(space))));
+                                                .formatted(freeSpaceFactor))));
     }
 
-    /** Whether nothing has to be sent any more: its programs lie ready, or are installed. */
+    /** Whether the binaries of this minor version are already staged or installed. */
     private static boolean isReady(DiscoveredMember member, MinorVersion minor) {
         return member.installed().map(MinorVersion::of).filter(minor::equals).isPresent()
                 || member.staged().entrySet().stream()
@@ -182,15 +187,15 @@ public final class VersionChangeCheck {
                                 MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));
     }
 
-    private static void roomForPrograms(DiscoveredMember member, List<HostProblem> found) {
+    private static void checkBinarySpace(DiscoveredMember member, List<HostProblem> found) {
         member.room()
-                .forEach((folder, bytes) -> {
-                    if (bytes < PROGRAM_BYTES) {
+                .forEach((directory, bytes) -> {
+                    if (bytes < BINARY_BYTES) {
                         found.add(
                                 new HostProblem(
-                                        "only %s are free at %s, where programs are put"
-                                                .formatted(mib(bytes), folder),
-                                        "free " + mib(PROGRAM_BYTES)));
+                                        "only %s free at %s, where binaries are staged or installed"
+                                                .formatted(mib(bytes), directory),
+                                        "free " + mib(BINARY_BYTES)));
                     }
                 });
     }

@@ -1,13 +1,13 @@
 package dev.rappel.modules.etcd.host;
 
 /**
- * A link on the way to a program by which people switch versions, as {@code current → v3.7.1}.
+ * A symlink in a binary's path that selects its version, such as {@code current → v3.7.1}.
  *
- * @param path the link's own
- * @param leads where it leads, as it is written there; names the version of the program
+ * @param path the path of the symlink
+ * @param leads its literal target, which contains the version
  */
 public record VersionLink(String path, String leads) {
-    /** The same link once it leads to another version. */
+    /** Returns this link retargeted to another version. */
     VersionLink turned(String before, String after) {
         return new VersionLink(path, leads.replace(before, after));
     }

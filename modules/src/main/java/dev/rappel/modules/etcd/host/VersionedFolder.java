@@ -3,14 +3,14 @@ package dev.rappel.modules.etcd.host;
 import java.util.regex.Pattern;
 
 /**
- * A folder that may be named for the version of what lies in it, as {@code /opt/etcd-v3.7.1} is.
+ * A directory whose name may contain the version of its binaries, such as {@code /opt/etcd-v3.7.1}.
  *
- * @param path where it really lies
+ * @param path the real path
  */
 record VersionedFolder(String path) {
     private static final Pattern VERSION = Pattern.compile("(?<![\\d.])\\d+\\.\\d+(\\.\\d+)?");
 
-    /** Whether its name is right for one version and wrong for another, as {@code 3.6.14}. */
+    /** Whether the path names version {@code before} but not {@code after}. */
     boolean isRightOnlyFor(String before, String after) {
         return VERSION.matcher(path)
                 .results()

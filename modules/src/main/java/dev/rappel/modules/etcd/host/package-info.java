@@ -1,10 +1,10 @@
 /**
- * A member as its host shows it: unit, process, programs, configuration, data; all in one question.
+ * Discovers and changes a member on its host: unit, process, binaries, configuration and data.
  *
- * <p>Modules change a member through its {@code Supervisor}, a systemd unit or a kubelet.
+ * <p>Modules change a member through its {@code Supervisor}, either systemd or the kubelet.
  *
- * <p>All that is observed here can be seen while the member is down. Only what restarts a member
- * asks the cluster, whether it may and how it went.
+ * <p>Discovery takes one round trip and works while the member is down. The cluster is queried only
+ * to check that a restart is safe and that it succeeded.
  */
 @NullMarked
 package dev.rappel.modules.etcd.host;

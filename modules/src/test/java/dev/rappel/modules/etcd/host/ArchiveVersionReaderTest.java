@@ -42,11 +42,10 @@ final class ArchiveVersionReaderTest {
     @Test
     void another_one_than_is_wanted_is_refused() {
         assertThatThrownBy(() -> taken("3.6", "etcd-v3.5.33-linux-amd64/"))
-                .hasMessageContaining("is etcd 3.5.33, and 3.6 is wanted");
+                .hasMessageContaining("is etcd 3.5.33, but 3.6 was requested");
         assertThatThrownBy(() -> taken("3.6.14", "etcd-v3.6.17-linux-amd64/"))
-                .hasMessageContaining("is etcd 3.6.17, and 3.6.14 is wanted")
+                .hasMessageContaining("is etcd 3.6.17, but 3.6.14 was requested")
                 .satisfies(e -> assertThat(((Failure) e).help()).contains("-e etcd_target=3.6.17"));
-        assertThatThrownBy(() -> taken("3.6", "bin/etcd"))
-                .hasMessageContaining("does not say which patch");
+        assertThatThrownBy(() -> taken("3.6", "bin/etcd")).hasMessageContaining("patch release");
     }
 }

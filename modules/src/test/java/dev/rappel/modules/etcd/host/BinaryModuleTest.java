@@ -45,7 +45,7 @@ final class BinaryModuleTest {
         assertThat(change(noexec, "3.7.1", "3.6.14", false))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("started from /var/lib,", "noexec"));
+                        b -> assertThat(b.why()).contains("from /var/lib,", "noexec"));
         assertThat(change(noexec, "3.6.14", "3.7.1", true)).isInstanceOf(Change.Some.class);
     }
 
@@ -53,9 +53,10 @@ final class BinaryModuleTest {
     void a_folder_that_is_named_for_the_version_that_goes_is_told_with_the_way_around_it()
             throws Exception {
         assertThat(described("/opt/etcd-v3.7.1", "3.7.1", "3.6.14"))
-                .startsWith("3.7.1 → 3.6.14; its folder /opt/etcd-v3.7.1 keeps the name of")
-                .contains("let ExecStart name a link to the program");
-        assertThat(described("/opt/etcd/3.7", "3.7.1", "3.6.14")).contains("/opt/etcd/3.7 keeps");
+                .startsWith("3.7.1 → 3.6.14; its directory /opt/etcd-v3.7.1 is still named after")
+                .contains("point ExecStart at a symlink");
+        assertThat(described("/opt/etcd/3.7", "3.7.1", "3.6.14"))
+                .contains("/opt/etcd/3.7 is still named");
     }
 
     @Test

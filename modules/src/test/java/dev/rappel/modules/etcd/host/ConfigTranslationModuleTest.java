@@ -45,7 +45,9 @@ final class ConfigTranslationModuleTest {
                         Change.Some.class,
                         some ->
                                 assertThat(some.acts().toString())
-                                        .contains("as it was with etcd 3.5", "raft-read-timeout"));
+                                        .contains(
+                                                "restored as it was for etcd 3.5",
+                                                "raft-read-timeout"));
         assertThat(change(false, TestMember.unit(BEFORE), past)).isInstanceOf(Change.None.class);
     }
 

@@ -252,7 +252,7 @@ final class MemberDiscoveryTest {
             assertThat(dataOf(member)).isEqualTo(folder + "/data");
             host.process().destroyForcibly().waitFor();
             assertThat(answer(host).config(MINOR).trouble())
-                    .hasValueSatisfying(why -> assertThat(why).contains("no member runs"));
+                    .hasValueSatisfying(why -> assertThat(why).contains("while it is running"));
         }
     }
 

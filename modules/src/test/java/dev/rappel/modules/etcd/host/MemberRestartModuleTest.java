@@ -44,7 +44,7 @@ final class MemberRestartModuleTest {
         assertThat(change("active"))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("no etcd is among its processes"));
+                        b -> assertThat(b.why()).contains("has no etcd process"));
     }
 
     @Test
@@ -72,7 +72,7 @@ final class MemberRestartModuleTest {
         assertThat(change("inactive"))
                 .isInstanceOfSatisfying(
                         Change.Some.class,
-                        some -> assertThat(some.acts().toString()).contains("it does not run"));
+                        some -> assertThat(some.acts().toString()).contains("not running"));
     }
 
     @Test
@@ -196,7 +196,7 @@ final class MemberRestartModuleTest {
                         Change.Blocked.class,
                         b ->
                                 assertThat(b.why())
-                                        .contains("its data in /old", "without it, in /new"));
+                                        .contains("data is in /old", "without it, in /new"));
         told[8] = "data - 0 20480 open /new"; // the same folder by a link
         assertThat(change("active", told)).isInstanceOf(Change.Some.class);
     }
@@ -207,8 +207,7 @@ final class MemberRestartModuleTest {
                 running("environ ETCD_DATA_DIR=/data", "data - 0 20480 open /data", "free 0 /data");
         assertThat(change("active", told))
                 .isInstanceOfSatisfying(
-                        Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("the disk is full at /data"));
+                        Change.Blocked.class, b -> assertThat(b.why()).contains("/data is full"));
         told[8] = "free 2048 /data";
         assertThat(change("active", told)).isInstanceOf(Change.Some.class);
     }
@@ -221,7 +220,7 @@ final class MemberRestartModuleTest {
         assertThat(change("active", told))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
-                        b -> assertThat(b.why()).contains("runs etcd 3.5, and 3.7 is installed"));
+                        b -> assertThat(b.why()).contains("3.5 is running, but 3.7 is installed"));
         told[0] = "program etcd 11 3.6.14 - /bin/etcd";
         assertThat(change("active", told)).isInstanceOf(Change.Some.class);
     }

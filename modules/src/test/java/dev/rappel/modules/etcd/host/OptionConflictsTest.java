@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Options with which etcd ends at once, although it takes each of them by itself. */
+/** Options with which etcd exit at startup, although it takes each of them by itself. */
 final class OptionConflictsTest {
     private static final String GCM = "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256";
 
@@ -46,7 +46,8 @@ final class OptionConflictsTest {
                 .singleElement()
                 .satisfies(what ->
                         assertThat(what)
-                                .contains("--name is given twice", "as ETCD_NAME", "ends at once"));
+                                .contains(
+                                        "--name is set twice", "as ETCD_NAME", "exit at startup"));
         assertThat(of("--config-file=/x --name one", "ETCD_NAME=one")).isEmpty();
     }
 
@@ -62,21 +63,21 @@ final class OptionConflictsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--cipher-suites=TLS_FOO | knows no cipher suite TLS_FOO",
+                "--cipher-suites=TLS_FOO | unknown cipher suite TLS_FOO",
                 "--cert-file=/c --cipher-suites=TLS_AES_128_GCM_SHA256 | HTTP/2 needs " + GCM,
-                "--tls-min-version=TLS1.3 --cipher-suites=" + GCM + " | TLS 1.3 alone",
-                "--listen-peer-urls=https://1.2.3.4:1 --peer-cert-file=/c | wants peer-key-file",
-                "--listen-peer-urls=https://1.2.3.4:1 --peer-auto-tls --peer-client-key-file=/c | wants peer-client-cert-file",
+                "--tls-min-version=TLS1.3 --cipher-suites=" + GCM + " | only TLS 1.3",
+                "--listen-peer-urls=https://1.2.3.4:1 --peer-cert-file=/c | requires peer-key-file",
+                "--listen-peer-urls=https://1.2.3.4:1 --peer-auto-tls --peer-client-key-file=/c | requires peer-client-cert-file",
                 "--election-timeout=499 | at least five times the heartbeat interval (100 ms)",
-                "--election-timeout=50001 | at most 50000 ms",
-                "--listen-client-urls=http://1.2.3.4:1 | wants advertise-client-urls",
-                "--listen-metrics-urls=http://1.2.3.4:1,http://node1:2 | not at names",
-                "--listen-peer-urls=https://1.2.3.4:1 | wants peer-cert-file and peer-key-file",
-                "--tls-min-version=1.2 | knows TLS1.2 and TLS1.3",
+                "--election-timeout=50001 | maximum election timeout is 50000 ms",
+                "--listen-client-urls=http://1.2.3.4:1 | requires advertise-client-urls",
+                "--listen-metrics-urls=http://1.2.3.4:1,http://node1:2 | not a hostname",
+                "--listen-peer-urls=https://1.2.3.4:1 | requires peer-cert-file and peer-key-file",
+                "--tls-min-version=1.2 | TLS1.2 and TLS1.3",
                 "--tls-min-version=TLS1.3 --tls-max-version=TLS1.2 | tls-min-version is higher",
-                "--auto-compaction-mode=hourly | knows periodic and revision",
+                "--auto-compaction-mode=hourly | periodic and revision",
                 "--auto-compaction-retention=7d | such as 24h",
-                "--initial-cluster=a=http://a:1 --discovery-srv=b | beside initial-cluster"
+                "--initial-cluster=a=http://a:1 --discovery-srv=b | combined with initial-cluster"
             })
     void what_etcd_refuses_is_told(String flags, String why) {
         assertThat(of(flags, "A=b")).singleElement().satisfies(w -> assertThat(w).contains(why));

@@ -60,7 +60,7 @@ final class RollbackCompatibilityCheckTest {
                                     .isInstanceOfSatisfying(
                                             GuardVerdict.Denied.class,
                                             denied -> {
-                                                assertThat(denied.why()).contains("is of 3.7");
+                                                assertThat(denied.why()).contains("version 3.7");
                                                 assertThat(denied.help())
                                                         .contains("etcd-downgrade-cancel.yml");
                                             }));

@@ -31,7 +31,7 @@ final class StartOf34Test {
                                 ""));
         assertThat(failure)
                 .hasMessage(
-                        "etcd.service on h1 does not serve: it ended right after its start: invalid"
+                        "etcd.service on h1 is not serving: it ended right after its start: invalid"
                                 + " downgrade; (current version: 3.4.45 is lower than determined"
                                 + " cluster version: 3.5).");
         assertThat(failure.evidence()).contains("set the initial cluster version to 3.5");

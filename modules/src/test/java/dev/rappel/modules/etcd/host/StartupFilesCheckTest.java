@@ -89,7 +89,7 @@ final class StartupFilesCheckTest {
                                     " --advertise-client-urls=http://a:1 --listen-client-urls="
                                             + urls))
                     .satisfiesExactly(
-                            why -> assertThat(why).contains("listen at 198.51.100.7, which is no"),
+                            why -> assertThat(why).contains("listen on 198.51.100.7, which is not"),
                             why ->
                                     assertThat(why)
                                             .contains(
@@ -164,7 +164,7 @@ final class StartupFilesCheckTest {
                     .satisfies(why ->
                             assertThat(why)
                                     .contains(
-                                            "its log in " + folder + "/data/member/wal",
+                                            "WAL is in " + folder + "/data/member/wal",
                                             "without it, in " + folder + "/fast"));
             assertThat(findings(host, folder, " --data-dir=data --wal-dir=link")).isEmpty();
             Files.writeString(folder.resolve("etcd.yml"), "data-dir: data\nwal-dir: null\n");

@@ -99,7 +99,7 @@ final class UnreadableWalEntriesTest {
         write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
         assertThat(hindrance("3.7.1", "-"))
                 .hasValueSatisfying(problem -> {
-                    assertThat(problem.what()).contains("3.7.1 is installed, which ends");
+                    assertThat(problem.what()).contains("3.7.1 is installed, which crashes");
                     assertThat(problem.help()).contains("3.7.4", "etcd-downgrade-cancel");
                 });
         assertThat(hindrance("3.7.4", "-")).isEmpty();
