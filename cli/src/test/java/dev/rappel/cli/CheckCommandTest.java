@@ -199,7 +199,7 @@ final class CheckCommandTest {
         Answer answer =
                 rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "nowhere.yml");
         assertThat(answer.code()).isEqualTo(65);
-        assertThat(answer.err()).contains("error[R0201]").doesNotContain("selects no host");
+        assertThat(answer.err()).contains("error[R0201]").doesNotContain("no host");
         assertThat(rappel("check", EXAMPLE.resolve("roll.yml").toString(), "-i", "").err())
                 .contains("error[R0201]: empty inventory path");
     }
