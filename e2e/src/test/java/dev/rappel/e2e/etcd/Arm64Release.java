@@ -9,10 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/**
- * An archive in the layout of etcd's releases, with programs for arm64: real ones, which do nothing
- * but end.
- */
+/** An archive laid out like an etcd release, with valid arm64 binaries that exit immediately. */
 final class Arm64Release {
     private static final long BASE = 0x400000;
     private static final int HEADER = 64;

@@ -14,21 +14,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The command as a user runs it, as a process of its own.
+ * Runs {@code rappel} in a separate process, as a user does.
  *
- * @param folder where it runs; what it keeps of its runs is there, too
+ * @param folder the working directory, which also holds the run state
  */
 record Command(Path folder) {
     /** The playbooks of this checkout. */
-    static final Path PLAYBOOKS = folderOfPlaybooks();
+    static final Path PLAYBOOKS = findPlaybooks();
 
-    /**
-     * For a command that hangs, not for one that is slow: to take five members down is known to
-     * last longer than six minutes on a machine that builds meanwhile.
-     */
-    private static final Duration PATIENCE = Duration.ofMinutes(20);
+    /** Catches only hangs: downgrading five members can take over six minutes on a machine that is also building. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-    private static Path folderOfPlaybooks() {
+    private static Path findPlaybooks() {
         Path here = Path.of("").toAbsolutePath();
         while (!Files.isDirectory(here.resolve("playbooks"))) {
             here = here.getParent();
@@ -36,17 +33,15 @@ record Command(Path folder) {
         return here.resolve("playbooks");
     }
 
-    /**
-     * {@code rappel} and these words, until it ends; shown, for whoever reads the test's output.
-     */
-    LocalCommand.Result run(List<String> words) throws Failure, InterruptedException {
+    /** Runs {@code rappel} with these arguments to completion, and prints its output. */
+    LocalCommand.Result run(List<String> arguments) throws Failure, InterruptedException {
         LocalCommand.Result result =
-                LocalCommand.of(Launcher.commandLine(words.toArray(String[]::new)))
+                LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
                         .in(folder)
                         .with("RAPPEL_STATE", folder.resolve("state").toString())
-                        .within(PATIENCE)
+                        .within(TIMEOUT)
                         .run();
-        System.out.println("--- rappel " + words.getFirst() + ": " + result.status());
+        System.out.println("--- rappel " + arguments.getFirst() + ": " + result.status());
         System.out.println(result.out() + result.err());
         return result;
     }
@@ -63,7 +58,7 @@ record Command(Path folder) {
                                                 .toArray(String[]::new)))
                         .in(folder)
                         .with("RAPPEL_STATE", folder.resolve("state").toString())
-                        .within(PATIENCE)
+                        .within(TIMEOUT)
                         .onLine(line -> {
                             process.matcher(line)
                                     .results()
@@ -78,7 +73,7 @@ record Command(Path folder) {
         assertThat(result.out()).containsPattern(pattern);
     }
 
-    /** The notes of the newest run. */
+    /** The journal of the latest run. */
     RunNotes notes() {
         return new RunNotes(folder.resolve("state/runs"));
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A cluster that ran out of space takes writes again, and its files are small. */
+/** A cluster that ran out of space accepts writes again after defragmentation. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
@@ -27,7 +27,7 @@ final class DefragIT {
             """;
 
     @Test
-    void a_full_cluster_takes_writes_again(TestSite site) throws Exception {
+    void a_full_cluster_accepts_writes_again(TestSite site) throws Exception {
 
         TestRoll roll =
                 site.cluster(

@@ -27,17 +27,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The whole way from 3.5 to the last 3.4, under clients that count. It needs the archive of that
- * 3.4, which is not to be had everywhere: where it is not, these tests say so and are skipped, and
- * {@link Return34IT}, {@link Refused34IT} and {@link Styles34IT} show what can be shown without it.
- */
+/** Downgrades from 3.5 to the last 3.4 under load. Skipped where that 3.4 archive is unavailable; {@link Return34IT}, {@link Refused34IT} and {@link Styles34IT} cover what can be tested without it. */
 @LabTest
 @Tag("versions")
 final class Downgrade34IT {
     private static final String LAST = ReleaseStore.LAST_34.toString();
 
-    /** Calls a second, of writers and of readers. */
+    /** Requests per second, of writers and of readers. */
     private static final int RATE = 300;
 
     private static TestSite site;
@@ -53,8 +49,8 @@ final class Downgrade34IT {
                 () ->
                         "skipped: etcd-v"
                                 + LAST
-                                + "-linux-amd64.tar.gz is nowhere to be had; put it and its"
-                                + " SHA256SUMS into a folder and set RAPPEL_RELEASES to it");
+                                + "-linux-amd64.tar.gz is not available; put it and its"
+                                + " SHA256SUMS into a directory and set RAPPEL_RELEASES to it");
         last = release.orElseThrow();
         site = TestSite.up("e2e34-down", 5, HostOptions.standard());
     }
@@ -71,7 +67,7 @@ final class Downgrade34IT {
     }
 
     @Test
-    void three_members_go_down_under_load_and_stay_down_through_restarts() throws Exception {
+    void three_members_are_downgraded_under_load_and_survive_restarts() throws Exception {
         TestRoll roll = site.cluster(spec(3));
         roll.lead("etcd2");
         LocalCommand.Result plan =
@@ -85,59 +81,59 @@ final class Downgrade34IT {
         long cost = HandOver.cost(roll, load);
         roll.lead("etcd2");
         LocalCommand.Result run;
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(load)) {
             run = roll.runSaved("plan.json");
-            felt = clients.stop();
+            report = clients.stop();
         }
-        System.out.println(felt.text());
+        System.out.println(report.text());
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         assertThat(run.out()).contains("3 hosts, 3 changed");
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(felt.leadership().changes()).isEqualTo(1);
-        assertThat(felt.writes().failed() + felt.reads().failed()).isLessThanOrEqualTo(cost);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.leadership().changes()).isEqualTo(1);
+        assertThat(report.writes().failed() + report.reads().failed()).isLessThanOrEqualTo(cost);
         roll.isWholly(LAST);
-        nothingIsLeftToDo(roll);
+        assertNoChanges(roll);
 
-        // Only the drop-in that was left there makes this work.
+        // The restart depends on the drop-in that the downgrade left in place.
         for (String name : roll.hosts()) {
             LabHost host = roll.host(name);
             assertThat(host.exec("systemctl show -p Environment etcd").out())
                     .contains("ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE=true");
-            restarts(roll, host);
+            restart(roll, host);
         }
         roll.isWholly(LAST);
     }
 
-    /** TLS, the form of keys and a WAL directory of its own change from style to style. */
+    /** The key format and the use of a separate WAL directory vary with the style. */
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
-    void a_member_alone_goes_down_in_every_style_of_configuration(ConfigStyle style)
+    void a_single_member_is_downgraded_in_every_configuration_style(ConfigStyle style)
             throws Exception {
-        int turn = List.of(ConfigStyle.values()).indexOf(style);
-        KeyFormat[] forms = KeyFormat.values();
+        int index = List.of(ConfigStyle.values()).indexOf(style);
+        KeyFormat[] formats = KeyFormat.values();
         ClusterSpec spec =
                 ClusterSpec.of(1, Playbook34.OLD)
                         .style(style)
-                        .tls(TlsMode.mutual(forms[turn % forms.length]));
-        goesDown(turn % 2 == 0 ? spec.withSeparateWal() : spec);
+                        .tls(TlsMode.mutual(formats[index % formats.length]));
+        downgrade(index % 2 == 0 ? spec.withSeparateWal() : spec);
     }
 
     @Test
-    void what_went_down_comes_back_up_with_the_programs_that_lie_there() throws Exception {
+    void a_downgrade_is_rolled_back_with_the_binaries_kept_on_the_hosts() throws Exception {
         TestRoll roll = site.cluster(spec(3));
         LocalCommand.Result down =
                 roll.rappel("run", Playbook34.SHIPPED, Playbook34.to(last, "-y"));
         assertThat(down.status()).as(down.out() + down.err()).isZero();
         LocalCommand.Result back;
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("back/").perSecond(100))) {
             back = roll.rappel("run", Playbook34.BACK, "-y");
-            felt = clients.stop();
+            report = clients.stop();
         }
         assertThat(back.status()).as(back.out() + back.err()).isZero();
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         roll.isWholly(Playbook34.OLD.toString());
         assertThat(roll.host("etcd1").exec("systemctl show -p Environment etcd").out())
                 .doesNotContain("NEXT_CLUSTER_VERSION_COMPATIBLE");
@@ -145,29 +141,29 @@ final class Downgrade34IT {
 
     @Test
     @Tag("slow")
-    void five_members_go_down_too() throws Exception {
-        LoadReport felt = goesDown(spec(5));
-        assertThat(felt.leadership().changes()).isEqualTo(1);
+    void five_members_are_downgraded() throws Exception {
+        LoadReport report = downgrade(spec(5));
+        assertThat(report.leadership().changes()).isEqualTo(1);
     }
 
-    private static LoadReport goesDown(ClusterSpec spec) throws Exception {
+    private static LoadReport downgrade(ClusterSpec spec) throws Exception {
         TestRoll roll = site.cluster(spec);
         LocalCommand.Result run;
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(100))) {
             run = roll.rappel("run", Playbook34.SHIPPED, Playbook34.to(last, "-y"));
-            felt = clients.stop();
+            report = clients.stop();
         }
-        System.out.println(felt.text());
+        System.out.println(report.text());
         assertThat(run.status()).as(run.out() + run.err()).isZero();
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         roll.isWholly(LAST);
-        nothingIsLeftToDo(roll);
-        restarts(roll, roll.host("etcd1"));
-        return felt;
+        assertNoChanges(roll);
+        restart(roll, roll.host("etcd1"));
+        return report;
     }
 
-    private static void nothingIsLeftToDo(TestRoll roll) throws Exception {
+    private static void assertNoChanges(TestRoll roll) throws Exception {
         LocalCommand.Result again =
                 roll.rappel(
                         "plan",
@@ -176,7 +172,7 @@ final class Downgrade34IT {
         assertThat(again.status()).as(again.out() + again.err()).isZero();
     }
 
-    private static void restarts(TestRoll roll, LabHost host) throws Exception {
+    private static void restart(TestRoll roll, LabHost host) throws Exception {
         LocalCommand.Result restarted = host.exec("systemctl restart etcd");
         assertThat(restarted.ok()).as(restarted.err()).isTrue();
         roll.leader();

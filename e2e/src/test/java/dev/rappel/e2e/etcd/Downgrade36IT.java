@@ -18,11 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * From 3.7 over 3.6 to 3.5 and all the way back. Many options change their names on this way,
- * members of 3.5 do not tell whether the downgrade is over, and what they log ends a 3.7.1 that
- * finds it when it starts.
- */
+/** Downgrades from 3.7 through 3.6 to 3.5, and rolls back to 3.7. Many options are renamed between these versions, 3.5 members do not report whether a downgrade has finished, and their WAL entries crash 3.7.1 at startup. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
@@ -30,7 +26,7 @@ final class Downgrade36IT {
     private static final int RATE = 100;
 
     @Test
-    void members_that_a_file_configures_go_down_and_come_back_and_nothing_is_lost(TestSite site)
+    void members_with_a_config_file_are_downgraded_and_rolled_back_without_data_loss(TestSite site)
             throws Exception {
 
         TestRoll roll =
@@ -44,7 +40,7 @@ final class Downgrade36IT {
         roll.lead("etcd2");
         String archive = "etcd_archive=" + site.release(Playbook34.OLD).archive();
 
-        LoadReport felt;
+        LoadReport report;
         LocalCommand.Result down;
         try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(RATE))) {
             down =
@@ -54,13 +50,13 @@ final class Downgrade36IT {
                             "-y",
                             "-e",
                             archive);
-            felt = clients.stop();
+            report = clients.stop();
         }
         assertThat(down.status()).as(down.out() + down.err()).isZero();
         assertThat(down.out()).contains("experimental-watch-progress-notify-interval");
         roll.isWholly("3.5.33");
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(felt.leadership().changes()).isEqualTo(1);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.leadership().changes()).isEqualTo(1);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
 
         LocalCommand.Result back =
@@ -85,7 +81,7 @@ final class Downgrade36IT {
         roll.isWholly(OLD.toString());
     }
 
-    /** The archive of the first 3.7 that starts on what 3.5 logged. */
+    /** The archive of the first 3.7 that can read WAL entries written by 3.5. */
     private static Path later(TestSite site) throws Exception {
         return site.release(new EtcdVersion(3, 7, 4)).archive();
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The whole way from 3.7 to 3.6, with the real command, under clients that count. */
+/** Downgrades from 3.7 to 3.6 with the real command, under load. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
@@ -34,7 +34,7 @@ final class Downgrade37IT {
     private static final int WRITERS = 4;
     private static final int READERS = 2;
 
-    /** Calls a second, of writers and of readers. */
+    /** Requests per second, of writers and of readers. */
     private static final int RATE = 300;
 
     private static TestSite site;
@@ -46,7 +46,7 @@ final class Downgrade37IT {
 
     @Test
     @Tag("smoke")
-    void three_members_with_ten_thousand_keys_go_down_and_nothing_acknowledged_is_lost()
+    void three_members_with_ten_thousand_keys_are_downgraded_without_data_loss()
             throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         seed(roll);
@@ -58,34 +58,34 @@ final class Downgrade37IT {
         assertThat(plan.out()).contains("3.7.1 → 3.6.14", "a verified snapshot", "3 restarts");
         assertThat(roll.versions().values()).containsOnly("3.7.1");
 
-        // Of one change of leadership here and now, by the same clients.
-        long price = HandOver.cost(roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
+        // Baseline: the requests that a leadership transfer alone fails under this load.
+        long baseline = HandOver.cost(roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
         roll.lead("etcd2");
 
-        LoadReport felt;
+        LoadReport report;
         LocalCommand.Result run;
         long began = System.nanoTime();
         try (LoadClient clients =
                 LoadClient.start(roll.load("roll/").threads(WRITERS, READERS).perSecond(RATE))) {
             run = roll.runSaved("plan.json");
-            felt = clients.stop();
+            report = clients.stop();
         }
-        System.out.println(felt.text());
+        System.out.println(report.text());
         System.out.printf(
-                "total %.1f s; a hand-over costs at most %d calls here%n",
-                (System.nanoTime() - began) / 1e9, price);
+                "total %.1f s; a leadership transfer fails at most %d requests%n",
+                (System.nanoTime() - began) / 1e9, baseline);
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         roll.isWholly(NEW.toString());
-        assertThat(felt.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(felt.writes().failed() + felt.reads().failed()).isLessThanOrEqualTo(price);
-        assertThat(felt.leadership().changes()).isEqualTo(1);
-        oneAfterTheOther(roll);
+        assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.writes().failed() + report.reads().failed()).isLessThanOrEqualTo(baseline);
+        assertThat(report.leadership().changes()).isEqualTo(1);
+        assertOneAtATime(roll);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
         assertThat(roll.keys("seed/")).isEqualTo(KEYS);
 
-        nothingIsLeftToDo(roll);
-        restored(roll);
+        assertNoChanges(roll);
+        assertSnapshotRestores(roll);
 
         LocalCommand.Result back =
                 roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
@@ -94,7 +94,7 @@ final class Downgrade37IT {
         assertThat(roll.keys("seed/")).isEqualTo(KEYS);
     }
 
-    /** Until the restart nothing shows it: the cluster goes on over the connections that it has. */
+    /** These faults stay hidden until a restart, because existing connections keep working. */
     @Test
     void members_that_would_not_come_back_block_the_plan() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
@@ -130,8 +130,8 @@ final class Downgrade37IT {
         assertThat(restart.out()).contains("0 restarts, 3 blocked");
     }
 
-    /** A voter more was never away than the quorum can bear, and the old leader was the last. */
-    private static void oneAfterTheOther(TestRoll roll) throws Exception {
+    /** Asserts that one member was down at a time, and the old leader last. */
+    private static void assertOneAtATime(TestRoll roll) throws Exception {
         List<Outage> outages = Outage.of(roll);
         System.out.println(outages);
         assertThat(outages).extracting(Outage::host).containsExactly("etcd1", "etcd3", "etcd2");
@@ -140,7 +140,7 @@ final class Downgrade37IT {
         }
     }
 
-    private static void nothingIsLeftToDo(TestRoll roll) throws Exception {
+    private static void assertNoChanges(TestRoll roll) throws Exception {
         var before = roll.processes();
         LocalCommand.Result again = roll.plan("--detailed-exitcode");
         assertThat(again.status()).as(again.out() + again.err()).isZero();
@@ -148,21 +148,21 @@ final class Downgrade37IT {
         assertThat(roll.processes()).isEqualTo(before);
     }
 
-    /** The snapshot of the run becomes a new cluster of the old minor, with every key. */
-    private static void restored(TestRoll roll) throws Exception {
+    /** Asserts that the run's snapshot restores to a cluster of the old minor with every key. */
+    private static void assertSnapshotRestores(TestRoll roll) throws Exception {
         Path file;
         try (Stream<Path> all = Files.list(roll.folder().resolve("backups"))) {
             file = all.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
         }
-        JsonNode told = new ObjectMapper().readTree(Files.readString(Path.of(file + ".json")));
-        System.out.println(told.toPrettyString());
-        assertThat(told.toString()).contains("etcdutl snapshot restore");
+        JsonNode metadata = new ObjectMapper().readTree(Files.readString(Path.of(file + ".json")));
+        System.out.println(metadata.toPrettyString());
+        assertThat(metadata.toString()).contains("etcdutl snapshot restore");
         assertThat(Files.getPosixFilePermissions(file).toString())
                 .isEqualTo("[OWNER_READ, OWNER_WRITE]");
 
         LabHost host = roll.host("etcd1");
         host.put(file, "/tmp/restore/snapshot.db", "0600", "root:root");
-        // The programs of 3.7.1 are kept beside those of 3.6.14.
+        // The 3.7.1 binaries are kept next to the 3.6.14 ones.
         LocalCommand.Result keys =
                 host.exec(
                         """

@@ -24,34 +24,34 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Faults on the way from 3.7 to 3.6, and starts from a half-done downgrade. */
+/** Faults during a downgrade from 3.7 to 3.6, and runs that start from a partial downgrade. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
 final class DowngradeFaults37IT {
     private static TestSite site;
 
-    private final List<LoadClient> counting = new ArrayList<>();
+    private final List<LoadClient> loadClients = new ArrayList<>();
 
     @BeforeAll
     static void up(TestSite shared) {
         site = shared;
     }
 
-    /** Every write that was acknowledged is there, whatever went wrong. */
+    /** Every acknowledged write must survive, whatever the fault. */
     @AfterEach
     void nothing_acknowledged_is_lost() throws Exception {
-        for (LoadClient clients : counting) {
-            LoadReport felt = clients.stop();
+        for (LoadClient clients : loadClients) {
+            LoadReport report = clients.stop();
             clients.close();
-            System.out.println(felt.text());
-            assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+            System.out.println(report.text());
+            assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         }
     }
 
     @Test
     @Tag("smoke")
-    void a_program_that_fails_on_the_second_member_is_put_back_and_cancel_brings_all_to_3_7()
+    void a_binary_that_fails_on_the_second_member_is_rolled_back_and_cancel_restores_3_7()
             throws Exception {
         TestRoll roll = three();
         roll.lead("etcd3");
@@ -76,7 +76,7 @@ final class DowngradeFaults37IT {
         assertThat(roll.cluster().etcdctl("get", "still").out()).isEqualTo("still\nhere\n");
     }
 
-    /** That is when one wants to cancel: only its etcd is down, and the others are a quorum. */
+    /** The typical reason to cancel: one member is down, and the others still have a quorum. */
     @Test
     void cancel_brings_back_a_member_that_did_not_survive_its_swap() throws Exception {
         TestRoll roll = three();
@@ -100,7 +100,7 @@ final class DowngradeFaults37IT {
         roll.isWholly(OLD.toString());
     }
 
-    /** Between the plan and the run: the run sees it before it touches anything. */
+    /** The member stops between plan and run; the run detects it before changing anything. */
     @Test
     @Tag("smoke")
     void a_member_that_died_since_the_plan_is_named_and_nothing_is_touched() throws Exception {
@@ -123,17 +123,17 @@ final class DowngradeFaults37IT {
         roll.lead("etcd3");
         FutureTask<LocalCommand.Result> run = roll.begin(waiting(roll));
         roll.until(run, () -> roll.isRolling());
-        // The one that stays is not enough for a second to be away.
+        // With etcd2 down, stopping another member would lose the quorum.
         roll.host("etcd2").exec("systemctl stop etcd");
         Map<String, String> before = roll.processes();
         roll.host("etcd1").exec("touch /run/go");
 
-        nothingIsStopped(roll, run.get(), "etcd2", before);
+        assertNothingStopped(roll, run.get(), "etcd2", before);
         assertThat(roll.rolled(1)).isEmpty();
     }
 
     @Test
-    void a_member_that_dies_between_two_turns_keeps_the_others_running() throws Exception {
+    void a_member_that_dies_between_two_batches_keeps_the_others_running() throws Exception {
         TestRoll roll = three();
         roll.lead("etcd3");
         roll.host("etcd1").exec("touch /run/go");
@@ -143,11 +143,11 @@ final class DowngradeFaults37IT {
         Map<String, String> before = roll.processes();
         roll.host("etcd2").exec("touch /run/go");
 
-        nothingIsStopped(roll, run.get(), "etcd1", before);
+        assertNothingStopped(roll, run.get(), "etcd1", before);
         assertThat(roll.rolled(1)).containsExactly("etcd1");
     }
 
-    private static void nothingIsStopped(
+    private static void assertNothingStopped(
             TestRoll roll, LocalCommand.Result run, String dead, Map<String, String> before)
             throws Exception {
         assertThat(run.status()).as(run.out() + run.err()).isNotZero();
@@ -161,15 +161,12 @@ final class DowngradeFaults37IT {
         }
     }
 
-    /**
-     * One member was swapped by hand after the downgrade was enabled, and all members have a
-     * feature gate that only 3.7 knows.
-     */
+    /** One member was downgraded manually after the downgrade was enabled, and all members have a feature gate that exists only in 3.7. */
     @Test
-    void a_roll_that_was_half_done_by_hand_does_only_what_is_left_and_a_gate_is_translated()
+    void a_partial_manual_downgrade_is_completed_and_a_feature_gate_is_translated()
             throws Exception {
         TestRoll roll =
-                counted(
+                underLoad(
                         site.cluster(
                                 ClusterSpec.of(3, OLD)
                                         .tls(TlsMode.mutual(KeyFormat.SEC1))
@@ -209,12 +206,12 @@ final class DowngradeFaults37IT {
         }
     }
 
-    /** The shipped playbook, each member's turn held up until there is a file on its host. */
+    /** The shipped playbook, modified to wait on each host until {@code /run/go} exists. */
     private static Path waiting(TestRoll roll) throws Exception {
         return roll.changed(
                 "    - name: Replace the binary\n",
                 """
-                    - name: Wait for a word
+                    - name: Wait for the test's signal
                       wait_for:
                         path: /run/go
 
@@ -223,16 +220,16 @@ final class DowngradeFaults37IT {
     }
 
     private TestRoll three() throws Exception {
-        return counted(site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8))));
+        return underLoad(site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8))));
     }
 
-    /** With clients that write and read until the test is over. */
-    private TestRoll counted(TestRoll roll) throws Exception {
-        counting.add(LoadClient.start(roll.load("counted/").perSecond(100)));
+    /** Starts clients that read and write until the test ends. */
+    private TestRoll underLoad(TestRoll roll) throws Exception {
+        loadClients.add(LoadClient.start(roll.load("counted/").perSecond(100)));
         return roll;
     }
 
-    /** As soon as etcd of this minor is to start there, its key is gone; another one finds it. */
+    /** Hides the server key whenever etcd of this minor version starts, and restores it for any other. */
     private static void cannotServe(LabHost host, String minor) throws Exception {
         host.putText(
                 """

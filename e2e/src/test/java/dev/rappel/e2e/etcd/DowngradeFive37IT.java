@@ -16,29 +16,29 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Five members: the largest cluster that the lab makes. */
+/** Five members: the largest cluster that the lab supports. */
 @LabTest
 @Tag("versions")
 @Tag("slow")
 final class DowngradeFive37IT {
     @Test
-    void five_members_go_down_the_leader_last() throws Exception {
+    void five_members_are_downgraded_with_the_leader_last() throws Exception {
         TestSite site = TestSite.up("it-five37", 5, HostOptions.standard());
         try {
             TestRoll roll =
                     site.cluster(ClusterSpec.of(5, OLD).tls(TlsMode.mutual(KeyFormat.SEC1)));
             roll.lead("etcd1");
             LocalCommand.Result run;
-            LoadReport felt;
+            LoadReport report;
             try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(200))) {
                 run = roll.run();
-                felt = clients.stop();
+                report = clients.stop();
             }
-            System.out.println(felt.text());
+            System.out.println(report.text());
             assertThat(run.status()).as(run.out() + run.err()).isZero();
             roll.isWholly(NEW.toString());
-            assertThat(felt.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
-            assertThat(felt.leadership().changes()).isEqualTo(1);
+            assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
+            assertThat(report.leadership().changes()).isEqualTo(1);
             assertThat(Outage.of(roll))
                     .extracting(Outage::host)
                     .isEqualTo(List.of("etcd2", "etcd3", "etcd4", "etcd5", "etcd1"));

@@ -17,16 +17,16 @@ import java.net.URI;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A member without a vote, where it is allowed to take part. */
+/** Downgrades a cluster that has a learner, with {@code etcd_allow_learners}. */
 @LabTest
 @Tag("versions")
 @Tag("slow")
 final class DowngradeLearner37IT {
     @Test
-    void a_learner_goes_down_with_the_others_and_stays_one() throws Exception {
+    void a_learner_is_downgraded_with_the_voters_and_stays_a_learner() throws Exception {
         TestSite site = TestSite.up("it-learner37", 4, HostOptions.standard());
         try {
-            // The play's first host, which is asked for the whole cluster, is the learner's.
+            // The learner is the play's first host, through which the cluster is queried.
             TestRoll roll =
                     site.cluster(
                                     ClusterSpec.of(3, OLD)
@@ -41,7 +41,7 @@ final class DowngradeLearner37IT {
                             .map(URI::create)
                             .toArray(URI[]::new);
             LocalCommand.Result run;
-            LoadReport felt;
+            LoadReport report;
             try (LoadClient clients = LoadClient.start(roll.load("roll/", voters).perSecond(200))) {
                 run =
                         roll.rappel(
@@ -50,13 +50,13 @@ final class DowngradeLearner37IT {
                                 "-y",
                                 "-e",
                                 "etcd_allow_learners=true");
-                felt = clients.stop();
+                report = clients.stop();
             }
-            System.out.println(felt.text());
+            System.out.println(report.text());
             assertThat(run.status()).as(run.out() + run.err()).isZero();
             roll.isWholly(NEW.toString());
-            assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
-            assertThat(felt.leadership().changes()).isEqualTo(1);
+            assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+            assertThat(report.leadership().changes()).isEqualTo(1);
             assertThat(roll.rolled(1)).containsExactly("etcd4", "etcd1", "etcd3", "etcd2");
             assertThat(roll.cluster().status().members())
                     .filteredOn(m -> m.answer().orElseThrow().learner())

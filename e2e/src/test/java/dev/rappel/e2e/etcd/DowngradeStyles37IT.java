@@ -20,11 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * One member in each style of configuration, on a host that only a jump host reaches. The form of
- * its keys and where its WAL lies change from one to the next. While the only member is away nobody
- * is served; what was acknowledged before is kept all the same.
- */
+/** Downgrades a single member in each configuration style, behind a jump host. The key format and WAL location vary with the style. The cluster is unavailable while its only member is down, but acknowledged writes must survive. */
 @LabTest
 @Tag("versions")
 @Tag("slow")
@@ -45,30 +41,30 @@ final class DowngradeStyles37IT {
 
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
-    void a_member_configured_so_goes_down_behind_a_jump_host(ConfigStyle style) throws Exception {
-        int turn = List.of(ConfigStyle.values()).indexOf(style);
-        KeyFormat keys = turn % 2 == 0 ? KeyFormat.PKCS1 : KeyFormat.SEC1;
+    void a_member_behind_a_jump_host_is_downgraded(ConfigStyle style) throws Exception {
+        int index = List.of(ConfigStyle.values()).indexOf(style);
+        KeyFormat keys = index % 2 == 0 ? KeyFormat.PKCS1 : KeyFormat.SEC1;
         ClusterSpec spec =
                 ClusterSpec.of(1, OLD)
                         .style(style)
                         .tls(TlsMode.mutual(keys))
                         .flag("feature-gates", "FastLeaseKeepAlive=true");
-        TestRoll roll = site.cluster(turn % 2 == 0 ? spec.withSeparateWal() : spec);
+        TestRoll roll = site.cluster(index % 2 == 0 ? spec.withSeparateWal() : spec);
         assertThat(roll.cluster().etcdctl("put", "rope", "anchored").ok()).isTrue();
         assertThat(roll.host("etcd1").behindJump()).isTrue();
 
         LocalCommand.Result run;
-        LoadReport felt;
+        LoadReport report;
         try (Tunnel tunnel = Tunnel.to(roll.host("etcd1"));
                 LoadClient clients =
                         LoadClient.start(roll.load("roll/", tunnel.url()).perSecond(100))) {
             run = roll.run();
-            felt = clients.stop();
+            report = clients.stop();
         }
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         assertThat(run.out()).contains("FastLeaseKeepAlive");
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         roll.isWholly(NEW.toString());
         assertThat(roll.cluster().etcdctl("get", "rope").out()).isEqualTo("rope\nanchored\n");
         assertThat(Outage.of(roll)).hasSize(1);

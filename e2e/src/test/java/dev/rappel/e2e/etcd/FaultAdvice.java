@@ -8,10 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The next commands that a failed run names, as an operator reads them out of its help. A look at
- * the cluster's health is none: it changes nothing.
+ * Parses the next commands from a failed run's help text, as an operator would. Health checks are ignored, because they change nothing.
  *
- * @param text the help of all failures of the run, and what {@code rappel status} says
+ * @param text the help of all failures of the run, and the output of {@code rappel status}
  */
 record FaultAdvice(String text) {
     private static final Pattern COMMAND =
@@ -19,7 +18,7 @@ record FaultAdvice(String text) {
                     "rappel resume(?: ([\\w-]*\\w))?|run (?:it|this playbook) again"
                             + "|rappel run (\\S*\\.yml)|(etcd-(?!health)[\\w.-]+\\.yml)");
 
-    /** A process on a host that holds its lock: only ending it there helps. */
+    /** Matches the command that kills a process holding a host's lock. */
     private static final Pattern KILL = Pattern.compile("this on (\\S+) frees it: (kill [\\d ]+)");
 
     /** A command on a host. */
@@ -37,9 +36,9 @@ record FaultAdvice(String text) {
     }
 
     /**
-     * The words of each command that is named, in the order of the text.
-     *
-     * @param again the words that ran before
+ * Returns the arguments of each suggested command, in order of appearance.
+ *
+     * @param again the arguments of the previous command
      */
     List<List<String>> commands(List<String> again, FaultedRoll roll) {
         List<List<String>> commands = new ArrayList<>();
@@ -64,7 +63,7 @@ record FaultAdvice(String text) {
         return commands;
     }
 
-    /** Status names the playbook of the run above what it says. */
+    /** Removes the header of {@code rappel status}, which names the run's own playbook. */
     private String withoutTitle() {
         return text.replaceAll("(?m)^.* {3}inventory .*$", "");
     }

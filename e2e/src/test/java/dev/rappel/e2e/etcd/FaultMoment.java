@@ -7,13 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The moment at which a fault strikes: shortly after the event of that number among those of its
- * kind. Counted in events, so that a slow machine does not move it.
+ * The moment at which a fault is injected: shortly after the nth event of a kind. Counting events makes it independent of the machine's speed.
  *
- * @param name for whoever reads the test's output
+ * @param name a label for the test's output
  */
 record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis) {
-    /** Anywhere in a run of three members, or beside what is most delicate. */
+    /** A random moment in a three-member run, biased towards restarts. */
     static FaultMoment any(Random random) {
         int millis = random.nextInt(800);
         int member = 1 + random.nextInt(3);
@@ -25,7 +24,7 @@ record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis
                                 1 + random.nextInt(12),
                                 millis),
                         new FaultMoment("restart", FaultMoment::restarts, member, millis),
-                        new FaultMoment("guard's yes", FaultMoment::allowed, member, millis))
+                        new FaultMoment("guard passed", FaultMoment::allowed, member, millis))
                 .get(random.nextInt(4));
     }
 
@@ -35,10 +34,10 @@ record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis
 
     /** Right after the guard has allowed a restart. */
     static FaultMoment allowed(Random random) {
-        return new FaultMoment("guard's yes", FaultMoment::allowed, 1 + random.nextInt(3), 0);
+        return new FaultMoment("guard passed", FaultMoment::allowed, 1 + random.nextInt(3), 0);
     }
 
-    /** Returns whether the run was still going on then. */
+    /** Waits for the moment, and returns whether the run is still in progress. */
     boolean await(FaultedRun run) throws InterruptedException {
         if (run.await(kind, number).isEmpty()) {
             return false;

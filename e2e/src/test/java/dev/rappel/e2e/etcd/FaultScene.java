@@ -11,10 +11,10 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The surroundings of a fault when it strikes, and the means to make it.
+ * The context in which a fault is injected, with helpers to inject it.
  *
  * @param state where the run keeps its journals
- * @param host the one that is worked on
+ * @param host the host that the run is working on
  */
 record FaultScene(FaultedRoll commands, FaultedRun run, Random random, Path state, String host) {
     static FaultScene of(FaultedRoll commands, FaultedRun run, Random random, Path state) {
@@ -26,18 +26,18 @@ record FaultScene(FaultedRoll commands, FaultedRun run, Random random, Path stat
         return commands.roll();
     }
 
-    /** A host that is not worked on. */
+    /** A random host other than the current one. */
     String other() {
         List<String> others = roll().hosts().stream().filter(name -> !name.equals(host)).toList();
         return others.get(random.nextInt(others.size()));
     }
 
-    /** The host that is worked on, or another one. */
+    /** The current host or another one, at random. */
     String anyHost() {
         return random.nextBoolean() ? host : other();
     }
 
-    /** Makes a fault on some host that lasts for some seconds. */
+    /** Injects a fault on a random host for the given number of seconds. */
     void shortly(HostFault fault, int seconds) throws Exception {
         String name = anyHost();
         HostFaults.inject(roll().host(name), fault);
@@ -45,7 +45,7 @@ record FaultScene(FaultedRoll commands, FaultedRun run, Random random, Path stat
         HostFaults.undo(roll().host(name), fault);
     }
 
-    /** Likewise, until the run has ended, as when an operator has to mend it. */
+    /** Injects a fault on a random host until the run has ended. */
     void untilTheEnd(HostFault fault) throws Exception {
         String name = anyHost();
         HostFaults.inject(roll().host(name), fault);
@@ -62,7 +62,7 @@ record FaultScene(FaultedRoll commands, FaultedRun run, Random random, Path stat
         return new EtcdFaults(roll().cluster());
     }
 
-    /** Makes a member that follows the leader. */
+    /** Transfers leadership to a random follower. */
     void moveLeader() throws Exception {
         List<LabMemberStatus.Answer> answers =
                 roll().cluster().status().members().stream()

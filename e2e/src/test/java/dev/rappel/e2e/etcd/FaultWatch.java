@@ -13,28 +13,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Asks every member by itself, several times a second, whether it serves, and tells which stops of
- * Rappel's came while another member was away.
- */
+/** Probes each member several times a second, and reports members that Rappel stopped while another one was down. */
 final class FaultWatch {
-    /** The port at which the cluster must be told to answer without certificates. */
+    /** The metrics port, which the cluster must serve without TLS. */
     static final int PORT = 2381;
 
-    private static final Duration EACH = Duration.ofMillis(150);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(150);
 
-    /**
-     * The greatest age of the guard's answer when a member is stopped. Who goes down within it is
-     * not noticed by anybody.
-     */
-    private static final Duration FRESH = Duration.ofSeconds(5);
+    /** The maximum age of the guard's check when a member is stopped. A failure within this window cannot be detected. */
+    private static final Duration MAX_GUARD_AGE = Duration.ofSeconds(5);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Thread> threads = new ArrayList<>();
-    private final List<Away> away = new ArrayList<>();
+    private final List<Downtime> downtimes = new ArrayList<>();
 
-    /** A time in which a member did not answer. */
-    private record Away(String host, Instant from, Instant to) {}
+    /** An interval in which a member did not respond. */
+    private record Downtime(String host, Instant from, Instant to) {}
 
     FaultWatch(List<LabMember> members) {
         for (LabMember member : members) {
@@ -51,24 +45,24 @@ final class FaultWatch {
                         .timeout(Duration.ofSeconds(2))
                         .build();
         Instant last = Instant.now();
-        boolean gone = false;
+        boolean down = false;
         try {
             while (true) {
-                Instant asked = Instant.now();
+                Instant probedAt = Instant.now();
                 if (serves(health)) {
-                    if (gone) {
-                        add(new Away(member.name(), last, asked));
+                    if (down) {
+                        add(new Downtime(member.name(), last, probedAt));
                     }
-                    gone = false;
-                    last = asked;
+                    down = false;
+                    last = probedAt;
                 } else {
-                    gone = true;
+                    down = true;
                 }
-                TimeUnit.MILLISECONDS.sleep(EACH.toMillis());
+                TimeUnit.MILLISECONDS.sleep(PROBE_INTERVAL.toMillis());
             }
         } catch (InterruptedException e) {
-            if (gone) {
-                add(new Away(member.name(), last, Instant.now()));
+            if (down) {
+                add(new Downtime(member.name(), last, Instant.now()));
             }
         }
     }
@@ -81,11 +75,11 @@ final class FaultWatch {
         }
     }
 
-    private synchronized void add(Away one) {
-        away.add(one);
+    private synchronized void add(Downtime one) {
+        downtimes.add(one);
     }
 
-    /** Ends the watch. */
+    /** Stops probing. */
     void end() throws InterruptedException {
         threads.forEach(Thread::interrupt);
         for (Thread thread : threads) {
@@ -95,10 +89,10 @@ final class FaultWatch {
     }
 
     /**
-     * Stops that cost the quorum, each as a line. Only known once the watch has ended.
-     *
+ * Describes each stop that lost the quorum. Valid only after {@link #end}.
+ *
      * @param stops when systemd began to stop which member
-     * @param events of all runs of the time
+     * @param events the events of all runs in this period
      */
     synchronized List<String> faulty(List<Outage> stops, List<JsonNode> events) {
         List<String> lines = new ArrayList<>();
@@ -107,16 +101,16 @@ final class FaultWatch {
             if (!byRappel(stop.host(), at, events)) {
                 continue;
             }
-            away.stream()
+            downtimes.stream()
                     .filter(other -> !other.host().equals(stop.host()))
                     .filter(other ->
-                            other.from().plus(FRESH).isBefore(at) && other.to().isAfter(at))
+                            other.from().plus(MAX_GUARD_AGE).isBefore(at) && other.to().isAfter(at))
                     .forEach(other -> lines.add(stop.host() + " stopped at " + at + ", " + other));
         }
         return lines;
     }
 
-    /** Whether an act that interrupts, or a rollback, was under way on the host. */
+    /** Whether a disruptive act or a rollback was in progress on the host. */
     private static boolean byRappel(String host, Instant at, List<JsonNode> events) {
         boolean working = false;
         for (JsonNode event : events) {

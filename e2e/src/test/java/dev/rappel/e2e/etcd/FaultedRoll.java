@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cluster that goes down and up again, and the commands for it.
+ * A cluster that is repeatedly downgraded and rolled back, and the commands that do so.
  *
- * @param archive of the version to go down to
+ * @param archive the release archive of the downgrade target
  */
 record FaultedRoll(TestRoll roll, Path archive) {
-    /** The words that run a shipped playbook on all hosts. */
+    /** The arguments that run a shipped playbook on all hosts. */
     List<String> words(String playbook) {
         List<String> words =
                 new ArrayList<>(

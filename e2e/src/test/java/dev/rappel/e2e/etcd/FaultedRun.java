@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A {@code rappel … --json} that is under way, the events it has printed, and signals for it. */
+/** A running {@code rappel … --json} process, whose events can be awaited and which can be signalled. */
 final class FaultedRun {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -33,9 +33,9 @@ final class FaultedRun {
      * @param state where it keeps its journals
      * @param errors where its standard error goes
      */
-    static FaultedRun start(Path folder, Path state, Path errors, List<String> words)
+    static FaultedRun start(Path folder, Path state, Path errors, List<String> arguments)
             throws IOException {
-        List<String> all = new ArrayList<>(words);
+        List<String> all = new ArrayList<>(arguments);
         all.add("--json");
         ProcessBuilder builder =
                 new ProcessBuilder(Launcher.commandLine(all.toArray(String[]::new)))
@@ -60,7 +60,7 @@ final class FaultedRun {
         try {
             events.add(JSON.readTree(line));
         } catch (JsonProcessingException e) {
-            // A process that was killed leaves half a line.
+            // A killed process can leave a truncated line.
             return;
         } finally {
             notifyAll();
@@ -71,7 +71,7 @@ final class FaultedRun {
         return List.copyOf(events);
     }
 
-    /** Waits for the event of that number among those of a kind; empty when the run ends before. */
+    /** Waits for the nth event of a kind; empty if the run ends first. */
     synchronized Optional<JsonNode> await(Predicate<JsonNode> kind, int number)
             throws InterruptedException {
         while (true) {
@@ -83,7 +83,7 @@ final class FaultedRun {
         }
     }
 
-    /** The host that was last begun with; empty before the first. */
+    /** The host of the most recently started task, if any. */
     Optional<String> host() {
         return events().reversed().stream()
                 .filter(event -> event.path("event").asText().equals("task_started"))
@@ -105,7 +105,7 @@ final class FaultedRun {
         return process.isAlive();
     }
 
-    /** Waits for its end; one that hangs is killed and fails the test. */
+    /** Returns the exit status. A process that hangs is killed and fails the test. */
     int end() throws InterruptedException {
         boolean ended = process.waitFor(15, TimeUnit.MINUTES);
         process.destroyForcibly();

@@ -8,7 +8,7 @@ import dev.rappel.lab.load.LoadSpec;
 import java.time.Duration;
 import java.util.List;
 
-/** The cost to clients of a leadership transfer alone: etcd's own price. */
+/** Measures how many requests a leadership transfer alone fails. */
 final class HandOver {
     private static final int TIMES = 3;
     private static final Duration BEFORE = Duration.ofMillis(700);
@@ -16,12 +16,9 @@ final class HandOver {
 
     private HandOver() {}
 
-    /**
-     * The most calls of such a load that fail, over a few tries. Each of its threads has one call
-     * open at any moment, so fewer than that would be luck.
-     */
+    /** Returns the maximum number of failed requests over several transfers, and at least the number of client threads, each of which always has a request in flight. */
     static long cost(TestRoll roll, LoadSpec load) throws Failure, InterruptedException {
-        long most = (long) load.writers() + load.readers();
+        long max = (long) load.writers() + load.readers();
         for (int i = 0; i < TIMES; i++) {
             try (LoadClient client = LoadClient.start(load.prefix("hand-over-" + i + "/"))) {
                 Thread.sleep(BEFORE);
@@ -35,9 +32,9 @@ final class HandOver {
                 roll.lead(others.get(i % others.size()));
                 Thread.sleep(AFTER);
                 LoadReport report = client.stop();
-                most = Math.max(most, report.writes().failed() + report.reads().failed());
+                max = Math.max(max, report.writes().failed() + report.reads().failed());
             }
         }
-        return most;
+        return max;
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class HostRebootsIT {
     private static final Path PLAYBOOK = Command.PLAYBOOKS.resolve("etcd-reboot-hosts.yml");
 
-    /** A package that asks for a reboot, as a kernel does; the older version is installed. */
+    /** Offers an update that requires a reboot, like a kernel, and installs the older version. */
     static final String KERNEL =
             """
             mkdir -p /srv/repo /tmp/kernel/DEBIAN && cd /srv/repo
@@ -46,30 +46,30 @@ final class HostRebootsIT {
             """;
 
     @Test
-    void one_host_after_the_other_is_updated_and_booted_and_nothing_acknowledged_is_lost()
+    void hosts_are_updated_and_rebooted_one_at_a_time_without_data_loss()
             throws Exception {
         TestSite site = TestSite.up("it-reboots", 3, HostOptions.standard());
         try {
             TestRoll roll =
                     site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
             for (String host : roll.hosts()) {
-                LocalCommand.Result made = roll.host(host).exec(KERNEL);
-                assertThat(made.ok()).as(made.err()).isTrue();
+                LocalCommand.Result installed = roll.host(host).exec(KERNEL);
+                assertThat(installed.ok()).as(installed.err()).isTrue();
             }
             roll.lead("etcd2");
             Map<String, String> before = boots(roll);
             LocalCommand.Result run;
-            LoadReport felt;
+            LoadReport report;
             try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(200))) {
                 run = roll.rappel("run", PLAYBOOK, "-y");
-                felt = clients.stop();
+                report = clients.stop();
             }
-            System.out.println(felt.text());
+            System.out.println(report.text());
 
             assertThat(run.status()).as(run.out() + run.err()).isZero();
             assertThat(run.out()).contains("lab-kernel 1.0 → 2.0", "3 restarts");
-            assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
-            assertThat(felt.leadership().changes()).isEqualTo(1);
+            assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+            assertThat(report.leadership().changes()).isEqualTo(1);
             assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
             assertThat(boots(roll))
                     .allSatisfy((host, boot) -> assertThat(boot).isNotEqualTo(before.get(host)));
@@ -84,7 +84,7 @@ final class HostRebootsIT {
         }
     }
 
-    /** The start of process 1 on each host, which a boot changes in a container as well. */
+    /** The start time of PID 1 on each host, which a reboot changes even in a container. */
     private static Map<String, String> boots(TestRoll roll) throws Exception {
         Map<String, String> boots = new TreeMap<>();
         for (String host : roll.hosts()) {

@@ -20,10 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/**
- * Changes after which a member would not be back: they are blocked, or rolled back on the first
- * host.
- */
+/** Changes that would keep a member from rejoining are blocked, or rolled back on the first host. */
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
@@ -99,7 +96,7 @@ final class MemberReturnIT {
     }
 
     @Test
-    void options_are_judged_in_the_plan_and_a_peer_url_moves_after_member_update()
+    void options_are_validated_in_the_plan_and_a_peer_url_changes_after_member_update()
             throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
         assertThat(

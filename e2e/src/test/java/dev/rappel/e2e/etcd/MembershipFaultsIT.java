@@ -91,7 +91,7 @@ final class MembershipFaultsIT {
     }
 
     @Test
-    void a_join_is_validated_given_up_and_run_again() throws Exception {
+    void a_join_is_validated_abandoned_and_retried() throws Exception {
         TestRoll roll =
                 site.cluster(ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV))
                         .knowing("etcd1", "etcd2");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A time in which a member did not serve, as its unit's journal tells it.
+ * An interval in which a member was down, according to its unit's journal.
  *
  * @param from when systemd began to stop it, in seconds since 1970
  * @param to when etcd said that it was ready again
@@ -19,11 +19,11 @@ record Outage(String host, double from, double to) {
               grep -E 'Stopping etcd|ready to serve client requests'
             """;
 
-    /** All of a cluster since it was made, in their order. */
+    /** Returns all outages since the cluster was created, in chronological order. */
     static List<Outage> of(TestRoll roll) throws Failure, InterruptedException {
         List<Outage> all = new ArrayList<>();
-        // The journal takes whole seconds, and the cluster before it may have been stopped in the
-        // same.
+        // journalctl --since takes whole seconds, and the previous cluster may have been
+        // stopped within the same second.
         String since = Long.toString(roll.made().getEpochSecond());
         double made = roll.made().toEpochMilli() / 1000.0;
         for (String host : roll.hosts()) {

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The playbook from 3.5 to 3.4, and the same changed for a 3.4 that is too old for it. */
+/** The playbook that downgrades 3.5 to 3.4, and variants of it for a 3.4 that is too old. */
 final class Playbook34 {
     static final Path SHIPPED = Command.PLAYBOOKS.resolve("etcd-downgrade-3.5-to-3.4.yml");
     static final Path BACK = Command.PLAYBOOKS.resolve("etcd-back-to-3.5.yml");
     static final EtcdVersion OLD = new EtcdVersion(3, 5, 33);
 
-    /** The newest that can always be had. */
+    /** The newest 3.4 that is always available. */
     static final EtcdVersion TOO_OLD = new EtcdVersion(3, 4, 23);
 
     private static final String TASK =
@@ -37,28 +37,25 @@ final class Playbook34 {
         return ReleaseStore.ofThisUser().get(version, ReleaseArch.here(), ProgressListener.SILENT);
     }
 
-    /** For the command: which 3.4 it is to be, then these words. */
+    /** Returns the arguments that select this release, followed by {@code more}. */
     static String[] to(Release release, String... more) {
-        List<String> words =
+        List<String> arguments =
                 new ArrayList<>(
                         List.of(
                                 "-e",
                                 "etcd_archive=" + release.archive(),
                                 "-e",
                                 "etcd_target=" + release.version()));
-        words.addAll(Arrays.asList(more));
-        return words.toArray(String[]::new);
+        arguments.addAll(Arrays.asList(more));
+        return arguments.toArray(String[]::new);
     }
 
-    /** Before 3.4.31 the option that the configuration must have is not known. */
+    /** Omits the configuration task, whose required option does not exist before 3.4.31. */
     static String withoutConfiguration() throws IOException {
         return replaced(StandalonePlaybook.of("3.5", "3.4"), TASK, "");
     }
 
-    /**
-     * The same, where each host's variables say what its turn is: another program, or only another
-     * start.
-     */
+    /** Like {@link #withoutConfiguration}, but host variables choose between replacing the binary and only restarting. */
     static String turnByTurn() throws IOException {
         String text =
                 replaced(

@@ -104,7 +104,7 @@ final class PrintedRemediesIT {
     }
 
     @Test
-    void a_half_finished_downgrade_is_given_up_on_the_way_to_a_newer_patch() throws Exception {
+    void a_partial_downgrade_is_cancelled_before_upgrading_to_a_newer_patch() throws Exception {
         EtcdVersion newer = new EtcdVersion(3, 7, 4);
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
         Path releases = Files.createDirectory(roll.folder().resolve("releases"));

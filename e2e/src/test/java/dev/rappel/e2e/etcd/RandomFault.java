@@ -18,11 +18,11 @@ enum RandomFault {
     TERMINAL_GONE,
     CTRL_C,
     CTRL_C_TWICE,
-    /** The machine that Rappel runs on sleeps; meanwhile another member stops. */
+    /** The control machine is suspended, and another member stops meanwhile. */
     ASLEEP,
-    /** The same, between the guard's answer and the stop that it is for. */
+    /** Like {@link #ASLEEP}, between the guard's check and the stop that it allows. */
     ASLEEP_AFTER_THE_GUARD,
-    /** That machine loses its power: nobody closes its connections. */
+    /** The control machine loses power, so its connections are never closed. */
     OWN_POWER_CUT,
     JOURNAL_DISK_FULL,
     SECOND_RUN,
@@ -39,7 +39,7 @@ enum RandomFault {
     OTHER_MEMBER_DIES,
     OTHER_MEMBER_FREEZES,
     LEADER_MOVES,
-    /** etcd of the version to go to does not start on one host. */
+    /** The target version of etcd fails to start on one host. */
     NEW_PROGRAM_FAILS;
 
     FaultMoment moment(Random random) {
@@ -50,7 +50,7 @@ enum RandomFault {
         };
     }
 
-    /** Makes it, and takes it back where it does not pass by itself. */
+    /** Injects the fault, and reverts it unless it is transient. */
     void strike(FaultScene scene) throws Exception {
         switch (this) {
             case RAPPEL_KILLED -> scene.run().signal("KILL");
@@ -150,7 +150,7 @@ enum RandomFault {
                     + DROP_IN
                     + "\nsystemctl daemon-reload\n";
 
-    /** The connections that there are go silent; new ones are let in. */
+    /** Drops the packets of existing SSH connections; new connections are accepted. */
     private static final String SILENCE =
             """
             ports=$(ss -Htn state established '( sport = :22 )' | sed 's/.*:\\([0-9]*\\) *$/\\1/' | paste -s -d ,)

@@ -21,11 +21,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * Rolls down and back up, each with a fault that chance chooses, under clients that count. {@code
- * -Dturns=60} plays more of them, {@code -Dseed=…} the same ones again, and {@code
- * -Dfaults=CTRL_C,ASLEEP} only these.
- */
+/** Alternates downgrades and rollbacks under load, each with a random fault. {@code -Dturns=60} sets the number of iterations, {@code -Dseed=…} repeats a sequence, and {@code -Dfaults=CTRL_C,ASLEEP} selects the faults. */
 @LabTest
 @Tag("versions")
 @Tag("slow")
@@ -37,8 +33,8 @@ final class RandomFaultsIT {
     static void up() throws Exception {
         HostOptions options = HostOptions.standard().withSmallDisk("/var/lib/rappel", 700_000_000);
         site = TestSite.up("it-random", 3, options);
-        roll = made();
-        // A host that falls silent is noticed after half a minute; a busy one is given time.
+        roll = newCluster();
+        // Detect an unresponsive host after 30 seconds, but allow a busy one time to connect.
         Path ssh = roll.roll().folder().resolveSibling("ssh_config");
         Files.writeString(
                 ssh,
@@ -52,7 +48,7 @@ final class RandomFaultsIT {
                         """);
     }
 
-    private static FaultedRoll made() throws Exception {
+    private static FaultedRoll newCluster() throws Exception {
         // A busy machine alone must not make the members elect another leader.
         ClusterSpec spec =
                 ClusterSpec.of(3, TestSite.OLD)
@@ -71,13 +67,13 @@ final class RandomFaultsIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> whatever_happens_nothing_is_lost_and_what_rappel_says_leads_out() {
+    Stream<DynamicTest> no_fault_loses_data_and_the_suggested_commands_recover() {
         long seed = Long.getLong("seed", new Random().nextInt(1_000_000));
         int turns = Integer.getInteger("turns", 4);
         Random random = new Random(seed);
         List<RandomFault> faults = new ArrayList<>();
         while (faults.size() < turns) {
-            List<RandomFault> round = named();
+            List<RandomFault> round = selectedFaults();
             Collections.shuffle(round, random);
             faults.addAll(round);
         }
@@ -94,14 +90,14 @@ final class RandomFaultsIT {
             roll.roll().host(host).exec("nft delete table inet fault_silence");
         }
         if (!roll.roll().cluster().status().settled()) {
-            // The turn before has failed.
-            roll = made();
+            // The previous iteration failed.
+            roll = newCluster();
         }
         Path folder = Files.createDirectories(roll.roll().folder().resolve("turn-" + turn));
         new RandomTurn(roll, fault, random, folder).play();
     }
 
-    private static List<RandomFault> named() {
+    private static List<RandomFault> selectedFaults() {
         String names = System.getProperty("faults", "");
         return new ArrayList<>(
                 names.isEmpty()

@@ -14,13 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/**
- * One roll, down or back up, with one fault in it; then what an operator does who reads and follows
- * what Rappel says.
- */
+/** One downgrade or rollback with one fault, after which Rappel's suggested commands are run as an operator would run them. */
 final class RandomTurn {
-    /** More commands than this no one follows. */
-    private static final int PATIENCE = 8;
+    /** The most commands that an operator can be expected to follow. */
+    private static final int MAX_COMMANDS = 8;
 
     private final FaultedRoll commands;
     private final TestRoll roll;
@@ -31,7 +28,7 @@ final class RandomTurn {
     private final List<JsonNode> events = new ArrayList<>();
 
     /**
-     * @param folder of its own, for what the runs leave
+     * @param folder a dedicated directory for the runs' state and logs
      */
     RandomTurn(FaultedRoll commands, RandomFault fault, Random random, Path folder)
             throws Exception {
@@ -43,12 +40,12 @@ final class RandomTurn {
         this.errors = folder.resolve("errors.txt");
     }
 
-    /** Plays it, and asserts that nothing is lost and that the way out led out. */
+    /** Runs the iteration, and asserts that no write is lost and that the suggested commands recover. */
     void play() throws Exception {
         boolean down = roll.versions().containsValue(TestSite.OLD.toString());
         List<String> words = commands.words(down ? TestRoll.DOWN : TestRoll.CANCEL);
         FaultWatch watch = new FaultWatch(roll.cluster().members());
-        LoadReport felt;
+        LoadReport report;
         boolean small = fault == RandomFault.JOURNAL_DISK_FULL;
         if (small) {
             LocalCommand.of("mount", "-t", "tmpfs", "-o", "size=8m", "state", state.toString())
@@ -56,16 +53,16 @@ final class RandomTurn {
         }
         try (LoadClient clients = LoadClient.start(roll.load("random/").perSecond(50))) {
             int exit = struck(words);
-            followed(words, exit);
-            felt = clients.stop();
+            followAdvice(words, exit);
+            report = clients.stop();
         } finally {
             if (small) {
                 LocalCommand.of("umount", "--lazy", state.toString()).run();
             }
             watch.end();
         }
-        System.out.println(felt.text());
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        System.out.println(report.text());
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(watch.faulty(Outage.of(roll), events)).as("stops without a quorum").isEmpty();
     }
 
@@ -93,22 +90,22 @@ final class RandomTurn {
         return exit;
     }
 
-    /** Does what is said until a command ends well and the cluster is whole. */
-    private void followed(List<String> first, int exit) throws Exception {
+    /** Runs suggested commands until one succeeds, then asserts that the cluster is healthy. */
+    private void followAdvice(List<String> first, int exit) throws Exception {
         List<String> words = first;
         int last = exit;
         int seen = 0;
         for (int tries = 0; last != 0; tries++) {
-            assertThat(tries).as("commands that were followed in vain").isLessThan(PATIENCE);
+            assertThat(tries).as("commands that were followed in vain").isLessThan(MAX_COMMANDS);
             String status = status();
-            List<JsonNode> told = List.copyOf(events.subList(seen, events.size()));
-            FaultAdvice advice = FaultAdvice.of(told, status);
+            List<JsonNode> newEvents = List.copyOf(events.subList(seen, events.size()));
+            FaultAdvice advice = FaultAdvice.of(newEvents, status);
             for (FaultAdvice.OnHost command : advice.onHosts()) {
                 roll.host(command.host()).exec(command.command());
             }
-            // Where nothing was begun, there is no run to resume: one asks the same again.
-            boolean begun = told.stream().anyMatch(event -> FaultMoment.is(event, "run_started"));
-            List<List<String>> next = begun ? advice.commands(words, commands) : List.of(words);
+            // If no run started, there is nothing to resume, so repeat the command.
+            boolean started = newEvents.stream().anyMatch(event -> FaultMoment.is(event, "run_started"));
+            List<List<String>> next = started ? advice.commands(words, commands) : List.of(words);
             assertThat(next).as("next commands in: " + advice.text()).isNotEmpty();
             System.out.println(advice.text().strip().indent(4));
             words = next.get(random.nextInt(next.size()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clusters that cannot go on as they are: their quorum is lost, or their authority ends. */
+/** Restores a cluster that lost its quorum, and rotates a cluster's CA. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
@@ -69,9 +69,9 @@ final class RecoveryIT {
         for (String step : List.of("user add root:r", "user grant-role root root", "auth enable")) {
             assertThat(roll.cluster().etcdctl(step.split(" ", -1)).ok()).as(step).isTrue();
         }
-        LocalCommand.Result unnamed = roll.rappel("plan", playbook, "-e", snapshot);
-        assertThat(unnamed.status()).isEqualTo(4);
-        assertThat(unnamed.out()).contains("the cluster serves");
+        LocalCommand.Result withoutCredentials = roll.rappel("plan", playbook, "-e", snapshot);
+        assertThat(withoutCredentials.status()).isEqualTo(4);
+        assertThat(withoutCredentials.out()).contains("the cluster serves");
         assertThat(roll.cluster().etcdctl("--user", "root:r", "auth", "disable").ok()).isTrue();
 
         for (String gone : List.of("etcd2", "etcd3")) {
@@ -84,7 +84,7 @@ final class RecoveryIT {
 
         assertThat(roll.cluster().etcdctl("get", "k", "--print-value-only").out().strip())
                 .isEqualTo("kept");
-        // Who has seen revision 7 goes on from there, and must start over.
+        // A watcher that resumes after revision 7 must be forced to start over.
         assertThat(roll.cluster().etcdctl("watch", "k", "--rev", "8").err())
                 .contains("required revision has been compacted");
         assertThat(roll.host("etcd1").exec("ls /var/lib/etcd").out()).contains("member.before-");
@@ -121,22 +121,22 @@ final class RecoveryIT {
     }
 
     @Test
-    void a_new_authority_takes_the_place_of_the_old_one() throws Exception {
+    void a_new_ca_replaces_the_old_one() throws Exception {
         TestRoll roll =
                 site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         Path files = roll.folder().resolve("certificates");
         CertificateAuthority old = roll.cluster().pki().orElseThrow();
-        CertificateAuthority authority =
+        CertificateAuthority ca =
                 CertificateAuthority.create(
                         roll.folder().resolve("new"), KeyFormat.PKCS8, Clock.systemUTC());
-        issue(authority, roll.cluster().members(), files);
+        issue(ca, roll.cluster().members(), files);
         Path both =
                 roll.written(
-                        "both.pem", Files.readString(old.ca()) + Files.readString(authority.ca()));
+                        "both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));
         Path playbook = Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml");
         String folder = "etcd_certificates=" + files;
 
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients =
                 LoadClient.start(
                         roll.load("renewed/")
@@ -148,9 +148,9 @@ final class RecoveryIT {
             LocalCommand.Result renewed = roll.rappel("run", playbook, "-y", "-e", folder);
             assertThat(renewed.status()).as(renewed.out() + renewed.err()).isZero();
             assertThat(renewed.out()).contains("0 restarts", "the old authority is still trusted");
-            felt = clients.stop();
+            report = clients.stop();
         }
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
 
         String drop = "etcd_drop_old_authority=true";
         roll.killAt("task_ended.*Put the new files there", playbook, "-e", folder, "-e", drop);
@@ -158,36 +158,36 @@ final class RecoveryIT {
         assertThat(gone.status()).as(gone.out() + gone.err()).isZero();
         for (String host : roll.hosts()) {
             assertThat(roll.host(host).exec("cat /etc/etcd/pki/ca.pem").out().strip())
-                    .isEqualTo(Files.readString(authority.ca()).strip());
+                    .isEqualTo(Files.readString(ca.ca()).strip());
         }
         assertUnchanged(roll, playbook, "-e", folder, "-e", drop);
     }
 
-    /** Files for each member, named as the lab names them there. */
-    static void issue(CertificateAuthority authority, List<LabMember> members, Path folder)
+    /** Issues each member's certificates under the file names that the lab uses. */
+    static void issue(CertificateAuthority ca, List<LabMember> members, Path folder)
             throws Exception {
         for (LabMember member : members) {
             Path own = Files.createDirectories(folder.resolve(member.name()));
             for (String kind : List.of("server", "peer")) {
                 CertificateAuthority.Identity identity =
-                        authority.issue(
+                        ca.issue(
                                 member.name(),
                                 List.of(member.address(), "127.0.0.1", "localhost"),
-                                authority.newKey());
+                                ca.newKey());
                 Files.writeString(own.resolve(kind + ".pem"), identity.certificate());
                 Files.writeString(own.resolve(kind + "-key.pem"), identity.key());
             }
         }
-        Files.copy(authority.ca(), folder.resolve("ca.pem"));
+        Files.copy(ca.ca(), folder.resolve("ca.pem"));
     }
 
-    private static void assertUnchanged(TestRoll roll, Path playbook, String... words)
+    private static void assertUnchanged(TestRoll roll, Path playbook, String... arguments)
             throws Exception {
         LocalCommand.Result again =
                 roll.rappel(
                         "plan",
                         playbook,
-                        Stream.concat(Stream.of("--detailed-exitcode"), Stream.of(words))
+                        Stream.concat(Stream.of("--detailed-exitcode"), Stream.of(arguments))
                                 .toArray(String[]::new));
         assertThat(again.status()).as(again.out() + again.err()).isZero();
     }

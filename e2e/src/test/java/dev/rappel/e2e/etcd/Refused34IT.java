@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Downgrades from 3.5 to 3.4 that are refused, with the reason, while the cluster serves on. */
+/** Downgrades from 3.5 to 3.4 that are refused with a reason while the cluster keeps serving. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
 final class Refused34IT {
-    private static final int PUT_BACK = 8;
+    private static final int ROLLED_BACK = 8;
     private static final int BLOCKED = 4;
     private static final int FAILED = 3;
 
@@ -43,14 +43,14 @@ final class Refused34IT {
 
     private static LocalCommand.Result run(Path playbook, String target, String... more)
             throws Exception {
-        List<String> words = new ArrayList<>(List.of("-y", "-e", "etcd_target=" + target));
-        words.addAll(Arrays.asList(more));
-        return roll.rappel("run", playbook, Playbook34.to(old, words.toArray(String[]::new)));
+        List<String> arguments = new ArrayList<>(List.of("-y", "-e", "etcd_target=" + target));
+        arguments.addAll(Arrays.asList(more));
+        return roll.rappel("run", playbook, Playbook34.to(old, arguments.toArray(String[]::new)));
     }
 
     /** Three reasons of three kinds: the target, the cluster, one member's configuration. */
     @Test
-    void a_patch_that_is_too_old_authentication_and_a_flag_without_translation_are_told_at_once()
+    void an_old_patch_authentication_and_an_untranslatable_flag_are_reported_together()
             throws Exception {
         LabHost second = roll.host("etcd2");
         second.putText(
@@ -90,14 +90,14 @@ final class Refused34IT {
         }
     }
 
-    private static void etcdctl(String... words) throws Exception {
-        LocalCommand.Result result = roll.cluster().etcdctl(words);
+    private static void etcdctl(String... arguments) throws Exception {
+        LocalCommand.Result result = roll.cluster().etcdctl(arguments);
         assertThat(result.ok()).as(result.err()).isTrue();
     }
 
-    /** The members of 3.5 tell nobody of it, and end once the first one runs 3.4. */
+    /** 3.5 members do not report an enabled downgrade, and exit once one member runs 3.4. */
     @Test
-    void a_downgrade_that_is_enabled_on_3_5_is_found_and_the_advice_calls_it_off()
+    void a_downgrade_enabled_on_3_5_is_detected_and_the_suggested_command_cancels_it()
             throws Exception {
         LabHost first = roll.host("etcd1");
         String tool = "/usr/local/bin/etcdctl";
@@ -117,9 +117,9 @@ final class Refused34IT {
         }
     }
 
-    /** Members of 3.5 do it and never answer; who gives up first, client or server, is chance. */
-    private static void unanswered(String... words) throws Exception {
-        assertThat(roll.cluster().etcdctl(words).err())
+    /** 3.5 applies the request but never responds; either the client or the server times out first. */
+    private static void unanswered(String... arguments) throws Exception {
+        assertThat(roll.cluster().etcdctl(arguments).err())
                 .containsAnyOf("context deadline exceeded", "request timed out");
     }
 
@@ -130,9 +130,9 @@ final class Refused34IT {
                 Playbook34.to(old, "--no-save", "-e", "etcd_any_patch=true"));
     }
 
-    /** The new program reads the new options before the old one is stopped. */
+    /** The new binary validates the new options before the old one is stopped. */
     @Test
-    void a_program_that_does_not_take_its_options_is_found_out_before_anything_is_stopped()
+    void a_binary_that_rejects_its_options_is_detected_before_anything_is_stopped()
             throws Exception {
         Map<String, String> before = roll.processes();
         LocalCommand.Result run = run(Playbook34.SHIPPED, "3.4.23", "-e", "etcd_any_patch=true");
@@ -144,12 +144,9 @@ final class Refused34IT {
         assertThat(roll.cluster().status().whole()).isTrue();
     }
 
-    /**
-     * Without that option a 3.4 dies on the data of 3.5. The first member&#39;s turn is only a
-     * restart, so that it is the second one that gets the new program.
-     */
+    /** Without {@code next-cluster-version-compatible}, 3.4 exits on 3.5 data. The first member is only restarted, so the second is the first to get the new binary. */
     @Test
-    void a_3_4_that_would_not_start_on_data_of_3_5_is_put_back_before_the_member_is_stopped()
+    void a_3_4_that_cannot_start_on_3_5_data_is_rolled_back_before_the_member_is_stopped()
             throws Exception {
         roll.lead("etcd3");
         Map<String, String> before = roll.processes();
@@ -164,16 +161,16 @@ final class Refused34IT {
                           vars: {turn: replace, restart_anyway: false}
                         """);
         LocalCommand.Result run;
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("refused/").perSecond(100))) {
             run = run(playbook, "3.4.23", "-i", turns.toString(), "-e", "etcd_any_patch=true");
-            felt = clients.stop();
+            report = clients.stop();
         }
-        assertThat(run.status()).as(run.out() + run.err()).isEqualTo(PUT_BACK);
+        assertThat(run.status()).as(run.out() + run.err()).isEqualTo(ROLLED_BACK);
         assertThat(run.out() + run.err())
                 .contains("does not start on data of 3.5 without next-cluster-version-compatible")
                 .contains("etcd-downgrade-3.5-to-3.4.yml");
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(roll.rolled(1)).containsExactly("etcd1");
         assertThat(roll.cluster().status().whole()).isTrue();
         assertThat(roll.versions().values()).containsOnly("3.5.33");

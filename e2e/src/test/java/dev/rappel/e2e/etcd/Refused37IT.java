@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Every reason against 3.6 is reported at once, before anything is touched. */
+/** Every blocker of a downgrade to 3.6 is reported at once, before anything is changed. */
 @LabTest
 @Tag("versions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -32,12 +32,12 @@ final class Refused37IT {
     private static final int REFUSED = 4;
     private static final String DATA = "/var/lib/etcd";
 
-    /** Room for two files of the log, which take 64 MiB each from their beginning. */
+    /** Enough for two WAL files, each preallocated at 64 MiB. */
     private static final long DISK = 200L << 20;
 
     private static final long LEFT = 2L << 20;
 
-    /** A package that says that etcd is its own, and does not replace what is there. */
+    /** Installs a package that claims the etcd binary without replacing it. */
     private static final String PACKAGED =
             """
             mkdir -p /tmp/p/DEBIAN
@@ -65,16 +65,16 @@ final class Refused37IT {
 
     @Test
     @Order(1)
-    void two_minors_in_one_step_with_a_release_for_another_machine() throws Exception {
+    void two_minors_in_one_step_with_a_release_for_another_architecture() throws Exception {
         Path archive = Arm64Release.of("3.5.33", three.folder());
-        String said = refused(three, "-e", "etcd_target=3.5.33", "-e", "etcd_archive=" + archive);
-        assertThat(said)
+        String output = refused(three, "-e", "etcd_target=3.5.33", "-e", "etcd_archive=" + archive);
+        assertThat(output)
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
                 .contains("go to 3.6 first");
         for (String host : three.hosts()) {
-            assertThat(said).contains(host + ": it is a x86_64, and the release is for aarch64");
+            assertThat(output).contains(host + ": it is a x86_64, and the release is for aarch64");
         }
-        assertThat(said).contains("take the release for amd64");
+        assertThat(output).contains("take the release for amd64");
     }
 
     @Test
@@ -94,8 +94,8 @@ final class Refused37IT {
     @Test
     @Order(1)
     void a_member_whose_host_is_not_in_the_inventory() throws Exception {
-        String said = refused(three.knowing("etcd1", "etcd2"));
-        assertThat(said)
+        String output = refused(three.knowing("etcd1", "etcd2"));
+        assertThat(output)
                 .containsPattern(
                         "the member etcd3 \\([0-9a-f]+, https://.*:2380\\): it is on no host of this"
                                 + " play")
@@ -104,7 +104,7 @@ final class Refused37IT {
 
     @Test
     @Order(1)
-    void a_disk_without_room_for_the_database() throws Exception {
+    void a_disk_without_space_for_the_database() throws Exception {
         grow(three, "etcd2");
         try {
             assertThat(refused(three))
@@ -118,7 +118,7 @@ final class Refused37IT {
 
     @Test
     @Order(1)
-    void programs_that_are_a_packages_or_a_scripts_or_cannot_be_written() throws Exception {
+    void binaries_that_are_packaged_wrapped_in_a_script_or_read_only() throws Exception {
         three.host("etcd1").exec(PACKAGED);
         three.host("etcd2")
                 .exec(
@@ -135,8 +135,8 @@ final class Refused37IT {
                         systemctl restart etcd
                         """);
         try {
-            String said = refused(three);
-            assertThat(said)
+            String output = refused(three);
+            assertThat(output)
                     .contains(
                             "etcd1: /usr/local/bin/etcd belongs to the package etcd-server, whose"
                                     + " next upgrade brings its own one back")
@@ -153,10 +153,10 @@ final class Refused37IT {
         }
     }
 
-    /** A cluster with a learner, of which one voter is down, and whose space is used up. */
+    /** A cluster with a learner, a stopped voter and an exhausted quota. */
     @Test
     @Order(2)
-    void seven_reasons_at_once_each_with_who_what_and_what_to_do() throws Exception {
+    void seven_blockers_are_reported_together_each_with_its_remedy() throws Exception {
         TestRoll four =
                 site.cluster(
                         ClusterSpec.of(3, OLD)
@@ -168,9 +168,9 @@ final class Refused37IT {
         four.host("etcd3").exec("systemctl stop etcd");
         Path archive = Arm64Release.of("3.5.31", four.folder());
 
-        String said = refused(four, "-e", "etcd_target=3.5.31", "-e", "etcd_archive=" + archive);
+        String output = refused(four, "-e", "etcd_target=3.5.31", "-e", "etcd_archive=" + archive);
 
-        assertThat(said)
+        assertThat(output)
                 .contains("problems were found, and nothing was touched:")
                 .contains("etcd3: etcd does not run on etcd3")
                 .contains("alarm NOSPACE")
@@ -180,7 +180,7 @@ final class Refused37IT {
                 .contains("etcd1: it is a x86_64, and the release is for aarch64")
                 .containsPattern("etcd2: only [12] MiB are free at /var/lib/etcd")
                 .doesNotContain("not supported for learner");
-        assertThat(said)
+        assertThat(output)
                 .contains("see why: systemctl status etcd")
                 .contains("make room and take writes again: etcd-defrag.yml")
                 .contains("go to 3.6 first")
@@ -190,11 +190,11 @@ final class Refused37IT {
                 .contains("free 2.5 times the size of the database");
     }
 
-    /** The message of a command that refuses and leaves everything as it was. */
-    private static String refused(TestRoll roll, String... words) throws Exception {
+    /** Asserts that the run is refused and changes nothing, and returns its output. */
+    private static String refused(TestRoll roll, String... arguments) throws Exception {
         String before = roll.untouched();
         List<String> all = new ArrayList<>(List.of("-y"));
-        all.addAll(Arrays.asList(words));
+        all.addAll(Arrays.asList(arguments));
         LocalCommand.Result run =
                 roll.rappel(
                         "run",
@@ -205,7 +205,7 @@ final class Refused37IT {
         return run.out() + run.err();
     }
 
-    /** A database that is larger than what is left on this host's disk. */
+    /** Grows the database beyond the free space on this host's disk. */
     private static void grow(TestRoll roll, String host) throws Exception {
         for (int i = 0; i < 12; i++) {
             put(roll, i);

@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Members come and go while clients write. */
+/** Adds and removes members under load. */
 @LabTest
 @Tag("maintenance")
 final class ReplaceMemberIT {
@@ -41,7 +41,7 @@ final class ReplaceMemberIT {
                         .orElseThrow()
                         .issueMember(certificates.resolve(host), host, site.host(host).address());
             }
-            LoadReport felt;
+            LoadReport report;
             try (LoadClient clients =
                     LoadClient.start(
                             roll.load("members/", url(site, "etcd2"), url(site, "etcd3"))
@@ -61,9 +61,9 @@ final class ReplaceMemberIT {
                 LocalCommand.Result again =
                         rappel("plan", all, certificates, "etcd4,etcd5", "--detailed-exitcode");
                 assertThat(again.status()).as(again.out() + again.err()).isZero();
-                felt = clients.stop();
+                report = clients.stop();
             }
-            assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+            assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
             assertThat(members(roll))
                     .allSatisfy(m -> assertThat(m).contains("started").endsWith("false"))
                     .hasSize(3);
@@ -113,7 +113,7 @@ final class ReplaceMemberIT {
                 String address = site.host("etcd" + (i + 1)).address();
                 urls[i] = URI.create("http://" + address + ":2379");
             }
-            LoadReport felt;
+            LoadReport report;
             try (LoadClient clients =
                     LoadClient.start(roll.load("hardware/", urls).perSecond(100))) {
                 run(all, roll.folder(), "etcd1");
@@ -122,9 +122,9 @@ final class ReplaceMemberIT {
                     LabCluster.wipe(List.of(site.host(next.equals("etcd2") ? "etcd1" : "etcd2")));
                     run(all, roll.folder(), next);
                 }
-                felt = clients.stop();
+                report = clients.stop();
             }
-            assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+            assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
             assertThat(members(roll))
                     .hasSize(3)
                     .noneMatch(m -> m.contains(" etcd3,"))

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The progress of the newest run, by its own journal.
+ * Reads the progress of the latest run from its journal.
  *
- * @param runs the folder of all runs
+ * @param runs the directory that holds all runs
  */
 record RunNotes(Path runs) {
-    /** The lines so far; none before there is a journal. */
+    /** The events so far; empty if there is no journal yet. */
     private List<Event> journal() throws Failure, IOException {
         if (!Files.isDirectory(runs)) {
             return List.of();
@@ -37,7 +37,7 @@ record RunNotes(Path runs) {
                 .anyMatch(e -> e instanceof Event.BatchStarted batch && batch.play() == 1);
     }
 
-    /** The hosts of the batches that ended well, in their order, in the play of that number. */
+    /** The hosts of the successful batches of the given play, in order. */
     List<String> rolled(int play) throws Exception {
         List<String> hosts = new ArrayList<>();
         for (Event event : journal()) {

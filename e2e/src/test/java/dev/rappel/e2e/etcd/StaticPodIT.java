@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Members that a kubelet runs, with kubeadm's own manifests; the playbooks are those of units. */
+/** Runs the ordinary playbooks against static pods with kubeadm's manifests. */
 @LabTest
 @Tag("versions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -50,14 +50,14 @@ final class StaticPodIT {
         }
     }
 
-    private static LocalCommand.Result playbook(String verb, String name, String... words)
+    private static LocalCommand.Result playbook(String verb, String name, String... arguments)
             throws Exception {
-        return roll.rappel(verb, Command.PLAYBOOKS.resolve(name), words);
+        return roll.rappel(verb, Command.PLAYBOOKS.resolve(name), arguments);
     }
 
-    /** The words for another version, whose image comes from an archive on this machine. */
+    /** The arguments that select a version, whose image comes from a local archive. */
     private static String[] to(EtcdVersion version, String... more) throws Exception {
-        List<String> words =
+        List<String> arguments =
                 new ArrayList<>(
                         List.of(
                                 "-e",
@@ -66,52 +66,52 @@ final class StaticPodIT {
                                 "etcd_image_archive="
                                         + NodePackageCache.ofThisUser()
                                                 .image(site.release(version))));
-        words.addAll(Arrays.asList(more));
-        return words.toArray(String[]::new);
+        arguments.addAll(Arrays.asList(more));
+        return arguments.toArray(String[]::new);
     }
 
-    private static void done(LocalCommand.Result result) {
+    private static void assertSucceeds(LocalCommand.Result result) {
         assertThat(result.status()).as(result.out() + result.err()).isZero();
     }
 
     @Test
     @Order(1)
-    void a_downgrade_and_its_way_back_lose_no_write() throws Exception {
+    void a_downgrade_and_its_rollback_lose_no_write() throws Exception {
         LabHost host = roll.host("etcd1");
         String before = host.exec("cat " + MANIFEST).out();
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(RATE))) {
-            done(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
+            assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             roll.isWholly("3.6.14");
-            done(playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
+            assertSucceeds(playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
             assertThat(host.exec("cat " + MANIFEST).out())
                     .isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
 
-            done(playbook("run", TestRoll.CANCEL, "-y"));
+            assertSucceeds(playbook("run", TestRoll.CANCEL, "-y"));
             roll.isWholly("3.7.1");
-            felt = clients.stop();
+            report = clients.stop();
         }
         assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before);
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
-    /** With one member that a kubelet runs, and two that units run. */
+    /** One static pod and two systemd units. */
     @Test
     @Order(2)
     @Tag("slow")
-    void a_mixed_cluster_goes_down_in_one_roll() throws Exception {
+    void a_mixed_cluster_is_downgraded_in_one_roll() throws Exception {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         roll.cluster().moveToKubelet("etcd2", site.release(TestSite.OLD), ProgressListener.SILENT);
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("mixed/").perSecond(RATE))) {
-            done(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
-            felt = clients.stop();
+            assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
+            report = clients.stop();
         }
         roll.isWholly("3.6.14");
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
-    /** The member is back, or the message says what to type. */
+    /** The run completes although the host reboots during the member's restart. */
     @Test
     @Order(3)
     @Tag("slow")
@@ -126,7 +126,7 @@ final class StaticPodIT {
         first.exec("systemctl reboot");
         LocalCommand.Result result = run.get();
         assertThat(first.exec("cat /proc/1/stat").out()).isNotEqualTo(boot);
-        done(result);
+        assertSucceeds(result);
         roll.isWholly("3.6.14");
     }
 }

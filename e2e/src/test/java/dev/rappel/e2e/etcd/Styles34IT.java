@@ -33,11 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/**
- * A member of 3.5 in each style of configuration: what the plan of the way to 3.4 says, and that a
- * real 3.4 starts with what was written. That 3.4 is 3.4.23, which is too old for the data of 3.5,
- * so it starts with none.
- */
+/** Plans the downgrade of a 3.5 member in each configuration style, and checks that a real 3.4 starts with the translated configuration. 3.4.23 is too old for 3.5 data, so it starts with an empty data directory. */
 @LabTest
 @Tag("versions")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -95,7 +91,7 @@ final class Styles34IT {
     }
 
     @Test
-    void every_style_is_planned_with_its_rewrites_and_a_real_3_4_starts_with_what_was_written()
+    void every_style_is_translated_and_a_real_3_4_starts_with_the_result()
             throws Exception {
         Path group = Files.writeString(folder.resolve("etcd.yml"), "etcd: {children: {hosts: }}\n");
         for (int i = 0; i < STYLES.length; i++) {
@@ -157,16 +153,16 @@ final class Styles34IT {
         assertThat(again.status()).as(again.out()).isZero();
     }
 
-    /** On no data, with the configuration as it was written for it. */
+    /** Starts 3.4 with the translated configuration and an empty data directory. */
     private void startsWith34(int i) throws Exception {
         LabHost host = host(i);
-        String program =
+        String binary =
                 Stream.of("/usr/local/bin/etcd", "/usr/bin/etcd", "/opt/etcd/etcd")
-                        .filter(p -> isThere(host, p))
+                        .filter(p -> isExecutable(host, p))
                         .findFirst()
                         .orElseThrow();
         host.exec("systemctl stop etcd; find /var/lib/etcd* -depth -name member -exec rm -rf {} +");
-        host.put(old.etcd(), program, "0755", "root:root");
+        host.put(old.etcd(), binary, "0755", "root:root");
         LocalCommand.Result start = host.exec("systemctl daemon-reload; systemctl start etcd");
         assertThat(start.ok())
                 .as(STYLES[i].word() + host.exec("journalctl -o cat -n 30 -u etcd").out())
@@ -181,7 +177,7 @@ final class Styles34IT {
                 .doesNotContain("compaction-sleep", "COMPACTION_SLEEP");
     }
 
-    private static boolean isThere(LabHost host, String path) {
+    private static boolean isExecutable(LabHost host, String path) {
         try {
             return host.exec("test -x \"$1\"", path).ok();
         } catch (Failure e) {
@@ -192,7 +188,7 @@ final class Styles34IT {
         }
     }
 
-    private LocalCommand.Result rappel(String... words) throws Exception {
-        return new Command(folder).run(List.of(words));
+    private LocalCommand.Result rappel(String... arguments) throws Exception {
+        return new Command(folder).run(List.of(arguments));
     }
 }

@@ -29,7 +29,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A cluster and the command, as a process of its own, that changes its version. */
+/** A lab cluster, with helpers that run {@code rappel} against it in a separate process. */
 final class TestRoll {
     static final String DOWN = "etcd-downgrade-3.7-to-3.6.yml";
     static final String CANCEL = "etcd-downgrade-cancel.yml";
@@ -64,12 +64,12 @@ final class TestRoll {
         return cluster;
     }
 
-    /** The time at which the cluster was there; the hosts' journals go further back. */
+    /** When the cluster became ready; the hosts' journals go further back. */
     Instant made() {
         return made;
     }
 
-    /** The folder that the command runs in and writes to. */
+    /** The command's working directory. */
     Path folder() {
         return folder;
     }
@@ -82,7 +82,7 @@ final class TestRoll {
         return site.host(name);
     }
 
-    /** Processes, programs and files of all hosts, as text. */
+    /** A fingerprint of the processes, binaries and files of all hosts. */
     String untouched() throws Failure, InterruptedException {
         return Untouched.of(known(hosts()));
     }
@@ -95,7 +95,7 @@ final class TestRoll {
         return known;
     }
 
-    /** The same, with an inventory of these hosts only. */
+    /** Returns a copy whose inventory has only these hosts. */
     TestRoll knowing(String... names) throws Failure, IOException {
         Path few = site.inventory(known(List.of(names)), folder);
         return new TestRoll(cluster, site, folder, few);
@@ -105,22 +105,18 @@ final class TestRoll {
         return cluster.members().stream().map(LabMember::name).toList();
     }
 
-    /**
-     * {@code rappel VERB PLAYBOOK -i … -e etcd_archive=…} and these words, until it ends. The
-     * archive is that of the way between 3.7 and 3.6 where the words name none; the ways back take
-     * what lies on the hosts, and complain of a variable that nothing uses.
-     */
-    LocalCommand.Result rappel(String verb, Path playbook, String... words)
+    /** Runs {@code rappel VERB PLAYBOOK -i …} with these arguments to completion. Adds the 3.6 archive unless the arguments name one or the playbook takes none; rollbacks use the binaries kept on the hosts and would report the variable as unused. */
+    LocalCommand.Result rappel(String verb, Path playbook, String... arguments)
             throws Failure, InterruptedException {
         List<String> all = new ArrayList<>(List.of(verb, playbook.toString()));
         all.addAll(List.of("-i", inventory.toString()));
         String name = playbook.getFileName().toString();
         if (!NO_ARCHIVE.contains(name)
                 && !name.startsWith("etcd-back-to-")
-                && Arrays.stream(words).noneMatch(word -> word.startsWith("etcd_archive="))) {
+                && Arrays.stream(arguments).noneMatch(argument -> argument.startsWith("etcd_archive="))) {
             all.addAll(List.of("-e", "etcd_archive=" + site.release(TestSite.NEW).archive()));
         }
-        all.addAll(Arrays.asList(words));
+        all.addAll(Arrays.asList(arguments));
         return new Command(folder).run(all);
     }
 
@@ -128,17 +124,17 @@ final class TestRoll {
      * Runs a playbook that needs no archive, and kills the run at the first JSON event that
      * matches.
      */
-    void killAt(String event, Path playbook, String... words) throws Failure, InterruptedException {
+    void killAt(String event, Path playbook, String... arguments) throws Failure, InterruptedException {
         List<String> all =
                 new ArrayList<>(
                         List.of("run", playbook.toString(), "-y", "-i", inventory.toString()));
-        all.addAll(Arrays.asList(words));
+        all.addAll(Arrays.asList(arguments));
         new Command(folder).killAt(event, all);
     }
 
-    LocalCommand.Result resume(String... words) throws Failure, InterruptedException {
+    LocalCommand.Result resume(String... arguments) throws Failure, InterruptedException {
         return new Command(folder)
-                .run(Stream.concat(Stream.of("resume", "-y"), Stream.of(words)).toList());
+                .run(Stream.concat(Stream.of("resume", "-y"), Stream.of(arguments)).toList());
     }
 
     /** {@code rappel run PLAN}, of a plan that was saved in {@link #folder}. */
@@ -146,18 +142,18 @@ final class TestRoll {
         return new Command(folder).run(List.of("run", "-y", plan));
     }
 
-    LocalCommand.Result plan(String... words) throws Failure, InterruptedException {
-        return rappel("plan", Command.PLAYBOOKS.resolve(DOWN), words);
+    LocalCommand.Result plan(String... arguments) throws Failure, InterruptedException {
+        return rappel("plan", Command.PLAYBOOKS.resolve(DOWN), arguments);
     }
 
     LocalCommand.Result run() throws Failure, InterruptedException {
         return rappel("run", Command.PLAYBOOKS.resolve(DOWN), "-y");
     }
 
-    /** The same, going on beside the test. */
-    FutureTask<LocalCommand.Result> begin(Path playbook, String... words) {
+    /** Starts a run in the background. */
+    FutureTask<LocalCommand.Result> begin(Path playbook, String... arguments) {
         List<String> all = new ArrayList<>(List.of("-y"));
-        all.addAll(Arrays.asList(words));
+        all.addAll(Arrays.asList(arguments));
         return begin(() -> rappel("run", playbook, all.toArray(String[]::new)));
     }
 
@@ -167,29 +163,29 @@ final class TestRoll {
         return task;
     }
 
-    /** The downgrade from 3.7 with one text put in the place of another. */
+    /** Writes a copy of the downgrade from 3.7 in which {@code text} is replaced. */
     Path changed(String text, String by) throws IOException {
         return written(
                 "changed.yml",
                 StandalonePlaybook.replaced(StandalonePlaybook.of("3.7", "3.6"), text, by));
     }
 
-    /** A file of the test's own, where the command runs. */
+    /** Writes a file to the command's working directory. */
     Path written(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    /** Waits until this is so while a run goes on. */
-    void until(FutureTask<LocalCommand.Result> run, Callable<Boolean> so) throws Exception {
-        while (!so.call()) {
+    /** Waits for the condition, and fails if the run ends first. */
+    void until(FutureTask<LocalCommand.Result> run, Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
             if (run.isDone()) {
-                throw new AssertionError("it ended before: " + run.get().err());
+                throw new AssertionError("the run ended early: " + run.get().err());
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
     }
 
-    /** Waits until every member says that its storage is of this version. */
+    /** Waits until every member reports this storage version. */
     void storageIs(String version) throws Failure, InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!cluster.status().members().stream()
@@ -205,12 +201,12 @@ final class TestRoll {
         return new Command(folder).notes().isRolling();
     }
 
-    /** The hosts of the batches that ended well, in their order, in the play of that number. */
+    /** The hosts of the successful batches of the given play, in order. */
     List<String> rolled(int play) throws Exception {
         return new Command(folder).notes().rolled(play);
     }
 
-    /** The version of the program that each member runs, by host. */
+    /** The etcd version that each member runs, by host. */
     Map<String, String> versions() throws Failure, InterruptedException {
         Map<String, String> versions = new TreeMap<>();
         for (LabMemberStatus member : cluster.status().members()) {
@@ -221,12 +217,12 @@ final class TestRoll {
         return versions;
     }
 
-    /** The processes of all members, by host: another one after every stop. */
+    /** Identifies each member's process, by host; the value changes with every restart. */
     Map<String, String> processes() throws Failure, InterruptedException {
         return Untouched.processes(known(hosts()));
     }
 
-    /** All members run this version and agree that it is the cluster's and the storage's. */
+    /** Asserts that the cluster settles with all members on this version. */
     void isWholly(String version) throws Failure, InterruptedException {
         ClusterStatus status = cluster.settle(Duration.ofSeconds(60));
         assertThat(status.members().stream().flatMap(m -> m.answer().stream()))
@@ -234,7 +230,7 @@ final class TestRoll {
                 .allSatisfy(a -> assertThat(a.version().toString()).isEqualTo(version));
     }
 
-    /** The member that leads, once all answer and agree; its host has the same name. */
+    /** Waits until all members agree on a leader, and returns its name, which is also its host's. */
     String leader() throws Failure, InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {
@@ -274,14 +270,14 @@ final class TestRoll {
                 .orElseThrow(() -> new AssertionError(out));
     }
 
-    /** A client of all members, as an application is one. */
+    /** A load that uses all members, as an application would. */
     LoadSpec load(String prefix) {
         return load(
                 prefix,
                 cluster.members().stream().map(m -> URI.create(m.clientUrl())).toArray(URI[]::new));
     }
 
-    /** The same, which reaches the members at these addresses. */
+    /** A load that uses these endpoints. */
     LoadSpec load(String prefix, URI... urls) {
         LoadSpec spec = LoadSpec.of(List.of(urls)).prefix(prefix);
         return cluster.pki()

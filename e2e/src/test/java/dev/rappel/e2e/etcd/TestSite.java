@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Hosts that the tests of one class share; each test makes a cluster of its own on them. */
+/** Hosts shared by the tests of one class; each test creates its own cluster on them. */
 final class TestSite {
     static final EtcdVersion OLD = new EtcdVersion(3, 7, 1);
     static final EtcdVersion NEW = new EtcdVersion(3, 6, 14);
@@ -38,7 +38,7 @@ final class TestSite {
             throws Failure, InterruptedException {
         this.name = name;
         this.docker = DockerCli.ready(cache, ProgressListener.SILENT);
-        LabHosts.down(docker, cache, name, ProgressListener.SILENT); // what a killed run left
+        LabHosts.down(docker, cache, name, ProgressListener.SILENT); // leftovers of a killed run
         List<HostSpec> specs =
                 IntStream.rangeClosed(1, count)
                         .mapToObj(i -> new HostSpec("etcd" + i, options))
@@ -68,14 +68,11 @@ final class TestSite {
         return store.get(version, ReleaseArch.here(), ProgressListener.SILENT);
     }
 
-    /**
-     * A new cluster on the first hosts, whatever was on them before, and the command for it. It
-     * comes back when the cluster's version is that of its members.
-     */
+    /** Creates a cluster on the first hosts, replacing any earlier one, and waits until the cluster version matches the members'. */
     TestRoll cluster(ClusterSpec spec) throws Failure, InterruptedException, IOException {
         List<LabHost> members = hosts.targets().subList(0, spec.hosts());
         for (LabHost host : members) {
-            // What an earlier test's roll and faults left there.
+            // Remove the leftovers of earlier tests.
             host.exec(
                     "rm -rf /run/go /var/lib/rappel /etc/systemd/system/etcd.service.d/zz-test.conf");
         }
@@ -111,7 +108,7 @@ final class TestSite {
         return hosts.targets();
     }
 
-    /** No more than how to reach the hosts: what there is to know of etcd is found there. */
+    /** Writes an inventory with connection settings only; Rappel discovers etcd on the hosts. */
     Path inventory(List<LabHost> members, Path folder) throws IOException {
         StringBuilder text = new StringBuilder("etcd:\n  hosts:\n");
         for (LabHost host : members) {

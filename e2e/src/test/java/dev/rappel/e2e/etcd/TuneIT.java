@@ -24,11 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The parts of etcd-tune.yml on a running cluster, each there and back. */
+/** Applies and reverts each part of etcd-tune.yml on a running cluster. */
 @LabTest
 @Tag("maintenance")
 final class TuneIT {
-    /** Of all threads of the member, each once. */
+    /** Prints the distinct I/O and CPU priorities of the member's threads. */
     private static final String PRIORITIES =
             """
             cd "/proc/$(systemctl show -P MainPID etcd)/task" || exit
@@ -55,18 +55,18 @@ final class TuneIT {
     }
 
     @Test
-    void timers_change_in_two_passes_there_and_back_without_an_election_of_their_own()
+    void timers_are_raised_and_lowered_in_two_passes_without_extra_elections()
             throws Exception {
-        LoadReport felt;
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("tune/").perSecond(100))) {
             succeeds("run", timers(500, 2500));
-            changesNothing(timers(500, 2500));
+            assertNoChanges(timers(500, 2500));
             succeeds("run", timers(100, 1000));
-            felt = clients.stop();
+            report = clients.stop();
         }
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        // One hand-over for each pass.
-        assertThat(felt.leadership().changes()).isEqualTo(4);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        // One leadership transfer per pass.
+        assertThat(report.leadership().changes()).isEqualTo(4);
         for (String host : roll.hosts()) {
             assertThat(
                             on(
@@ -95,7 +95,7 @@ final class TuneIT {
     }
 
     @Test
-    void hosts_put_etcd_and_its_peers_first_without_a_restart_and_back() throws Exception {
+    void priorities_are_applied_and_reverted_without_a_restart() throws Exception {
         String traces = "tc qdisc show dev eth0; find /etc/systemd/system | sort";
         String before = on("etcd1", traces);
         on("etcd1", "tc qdisc add dev eth0 root handle 7: tbf rate 1gbit burst 1mb latency 1ms");
@@ -117,7 +117,7 @@ final class TuneIT {
                     .isEqualTo("2380:1 1\n2380:2 1\n");
             assertThat(on(host, PRIORITIES)).isEqualTo("best-effort: prio 0\n-10\n");
         }
-        changesNothing("-e", "tune=disk,traffic");
+        assertNoChanges("-e", "tune=disk,traffic");
 
         succeeds(
                 "run",
@@ -142,11 +142,11 @@ final class TuneIT {
                     .containsPattern("the network is slow: a round trip takes 1[2-4][0-9] ms")
                     .contains(
                             "+ heartbeat-interval=150 (round trips between members take 100 to 150 ms)");
-            LoadReport felt = clients.stop();
-            assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
-            assertThat(felt.leadership().changes()).isEqualTo(1);
+            LoadReport report = clients.stop();
+            assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+            assertThat(report.leadership().changes()).isEqualTo(1);
         }
-        changesNothing("-e", "tune=heartbeat");
+        assertNoChanges("-e", "tune=heartbeat");
         for (String host : roll.hosts()) {
             HostFaults.undo(roll.host(host), network);
         }
@@ -168,21 +168,21 @@ final class TuneIT {
         return roll.host(host).exec(script).out();
     }
 
-    private void changesNothing(String... words) throws Failure, InterruptedException {
-        List<String> all = new ArrayList<>(Arrays.asList(words));
+    private void assertNoChanges(String... arguments) throws Failure, InterruptedException {
+        List<String> all = new ArrayList<>(Arrays.asList(arguments));
         all.add("--detailed-exitcode");
         succeeds("plan", all.toArray(String[]::new));
     }
 
-    private String succeeds(String verb, String... words) throws Failure, InterruptedException {
-        LocalCommand.Result done = tune(verb, words);
+    private String succeeds(String verb, String... arguments) throws Failure, InterruptedException {
+        LocalCommand.Result done = tune(verb, arguments);
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         return done.out();
     }
 
-    private LocalCommand.Result tune(String verb, String... words)
+    private LocalCommand.Result tune(String verb, String... arguments)
             throws Failure, InterruptedException {
-        List<String> all = new ArrayList<>(Arrays.asList(words));
+        List<String> all = new ArrayList<>(Arrays.asList(arguments));
         if (verb.equals("run")) {
             all.add("-y");
         }

@@ -11,12 +11,10 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A port of this machine that leads through the jump host to a member that nothing else reaches.
- */
+/** Forwards a local port through the jump host to a member that is otherwise unreachable. */
 final class Tunnel implements AutoCloseable {
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(20);
-    private static final int MEMBER = 2379;
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final int CLIENT_PORT = 2379;
 
     private final Process ssh;
     private final int port;
@@ -43,7 +41,7 @@ final class Tunnel implements AutoCloseable {
                                         "ExitOnForwardFailure=yes",
                                         "-N",
                                         "-L",
-                                        "127.0.0.1:" + port + ":" + host.address() + ":" + MEMBER,
+                                        "127.0.0.1:" + port + ":" + host.address() + ":" + CLIENT_PORT,
                                         LabHosts.JUMP))
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -54,7 +52,7 @@ final class Tunnel implements AutoCloseable {
     }
 
     private void open() throws IOException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         while (true) {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -69,7 +67,7 @@ final class Tunnel implements AutoCloseable {
         }
     }
 
-    /** The member as this machine reaches it; its certificate is for this address, too. */
+    /** The forwarded client URL; the member's certificate also covers this address. */
     URI url() {
         return URI.create("https://127.0.0.1:" + port);
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Processes, programs and files that must stay as they were. */
+/** Fingerprints the processes, binaries and files that must not change. */
 final class Untouched {
-    private static final String LOOK =
+    private static final String FINGERPRINT =
             """
             systemctl show -p MainPID -p NRestarts etcd
             systemctl cat etcd
@@ -18,16 +18,16 @@ final class Untouched {
 
     private Untouched() {}
 
-    /** As text: equal where nothing was touched in between. */
+    /** Returns a fingerprint that stays equal as long as nothing is modified. */
     static String of(List<LabHost> hosts) throws Failure, InterruptedException {
         StringBuilder all = new StringBuilder();
         for (LabHost host : hosts) {
-            all.append(host.exec(LOOK).out());
+            all.append(host.exec(FINGERPRINT).out());
         }
         return all.toString();
     }
 
-    /** The processes of all members, by host: another one after every stop. */
+    /** Identifies each member's process, by host; the value changes with every restart. */
     static Map<String, String> processes(List<LabHost> hosts) throws Failure, InterruptedException {
         Map<String, String> processes = new TreeMap<>();
         for (LabHost host : hosts) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** All the way up from 3.4 and down again, each in one command, while clients write. */
+/** Upgrades from 3.4 to 3.7 and downgrades to 3.5, each in one command, under load. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
@@ -28,7 +28,7 @@ final class UpgradeIT {
     private static final EtcdVersion NEW_37 = new EtcdVersion(3, 7, 4);
 
     @Test
-    void a_cluster_of_3_4_goes_up_to_3_7_and_down_to_3_5_and_nothing_is_lost(TestSite site)
+    void a_3_4_cluster_is_upgraded_to_3_7_and_downgraded_to_3_5_without_data_loss(TestSite site)
             throws Exception {
 
         TestRoll roll = site.cluster(ClusterSpec.of(3, Playbook34.TOO_OLD));
@@ -37,24 +37,24 @@ final class UpgradeIT {
             Path archive = site.release(version).archive();
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
         }
-        wasLarger(roll);
-        LoadReport felt;
+        addAndRemoveMember(roll);
+        LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("up/").perSecond(RATE))) {
-            goes(roll, NEW_37);
-            cleansUp(roll);
-            goes(roll, OLD_35);
-            anotherPatch(site, roll);
-            felt = clients.stop();
+            changeVersion(roll, NEW_37);
+            cleanUp(roll);
+            changeVersion(roll, OLD_35);
+            changePatch(site, roll);
+            report = clients.stop();
         }
-        assertThat(felt.verdict()).as(felt.text()).isEqualTo(LoadReport.Verdict.KEPT);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
-    /** Members that were removed long ago are still in a store that 3.5 keeps beside its own. */
-    private static void wasLarger(TestRoll roll) throws Exception {
+    /** Adds and removes a member, because removed members linger in the v2 store of 3.5. */
+    private static void addAndRemoveMember(TestRoll roll) throws Exception {
         LocalCommand.Result added;
         long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         do {
-            // A cluster of some seconds takes nobody in.
+            // etcd rejects new members during a cluster's first seconds.
             added =
                     roll.cluster()
                             .etcdctl(
@@ -69,7 +69,7 @@ final class UpgradeIT {
         assertThat(roll.cluster().etcdctl("member", "remove", id).ok()).as(id).isTrue();
     }
 
-    private static void anotherPatch(TestSite site, TestRoll roll) throws Exception {
+    private static void changePatch(TestSite site, TestRoll roll) throws Exception {
         EtcdVersion patch = new EtcdVersion(3, 5, 33);
         LocalCommand.Result done =
                 roll.rappel(
@@ -82,22 +82,22 @@ final class UpgradeIT {
         roll.isWholly(patch.toString());
     }
 
-    private static void goes(TestRoll roll, EtcdVersion target) throws Exception {
+    private static void changeVersion(TestRoll roll, EtcdVersion target) throws Exception {
         Path playbook = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
-        List<String> words = List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
-        LocalCommand.Result done = roll.rappel("run", playbook, with(words, "-y"));
+        List<String> arguments = List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
+        LocalCommand.Result done = roll.rappel("run", playbook, with(arguments, "-y"));
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         roll.isWholly(target.toString());
         LocalCommand.Result again =
-                roll.rappel("plan", playbook, with(words, "--detailed-exitcode"));
+                roll.rappel("plan", playbook, with(arguments, "--detailed-exitcode"));
         assertThat(again.status()).as(again.out() + again.err()).isZero();
     }
 
-    private static String[] with(List<String> words, String last) {
-        return Stream.concat(words.stream(), Stream.of(last)).toArray(String[]::new);
+    private static String[] with(List<String> arguments, String last) {
+        return Stream.concat(arguments.stream(), Stream.of(last)).toArray(String[]::new);
     }
 
-    private static void cleansUp(TestRoll roll) throws Exception {
+    private static void cleanUp(TestRoll roll) throws Exception {
         String old = "/usr/local/bin/etcd.3.6.17";
         assertThat(roll.host("etcd1").exec("test -e " + old).ok()).isTrue();
         LocalCommand.Result done =

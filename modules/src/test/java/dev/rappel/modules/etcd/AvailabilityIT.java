@@ -34,11 +34,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A real cluster, watched while its members go away one after the other. */
+/** Monitors a real cluster while its members are restarted one at a time. */
 @Tag("modules")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class AvailabilityIT {
-    /** Takes a member's data, and starts it as the only one of a new cluster. */
+    /** Wipes a member's data, and starts it as a new single-member cluster. */
     private static final String REPLACED =
             """
             e=$(systemctl show -p ExecStart etcd | sed -n 's/.*argv\\[\\]=\\(.*\\) ; ignore_errors.*/\\1/p')
@@ -69,7 +69,7 @@ final class AvailabilityIT {
 
     @Test
     @Order(2)
-    void members_that_go_away_one_by_one_are_seen_and_clients_of_all_hardly_notice()
+    void member_restarts_are_recorded_and_barely_affect_clients()
             throws Exception {
         AvailabilityModule module = new AvailabilityModule();
         ModuleCall<AvailabilityArguments> call = ModuleCall.of(arguments());
@@ -87,7 +87,7 @@ final class AvailabilityIT {
 
         BackgroundTask prober = cluster.beside("availability");
         prober.phase("", "Quiet", "pause", false);
-        Thread.sleep(3_000); // nothing happens: that is the point
+        Thread.sleep(3_000); // an idle phase
         for (HostAccess host : cluster.hosts()) {
             prober.phase(host.name(), "Restarted", "etcd.start", true);
             assertThat(shell(host, "systemctl stop etcd && sleep 1 && systemctl start etcd"))
@@ -96,34 +96,34 @@ final class AvailabilityIT {
         }
         HostAccess replaced = cluster.hosts().getLast();
         assertThat(shell(replaced, REPLACED)).isZero();
-        Thread.sleep(3_000); // the probe finds the way there again within one or two
-        try (EtcdClient stranger = MemberConnector.own(replaced, MemberAccess.OF_MEMBERS)) {
-            assertThat(stranger.countKeys()).as("writes of the probe to another cluster").isZero();
+        Thread.sleep(3_000); // the probe reconnects within two seconds
+        try (EtcdClient otherCluster = MemberConnector.own(replaced, MemberAccess.OF_MEMBERS)) {
+            assertThat(otherCluster.countKeys()).as("writes of the probe to another cluster").isZero();
         }
-        Value.Fields saw = prober.end();
+        Value.Fields result = prober.end();
         List<String> summary = prober.summary();
         System.out.println(prober.line());
         summary.forEach(System.out::println);
 
-        assertThat(number(saw, "probes")).isGreaterThan(100);
+        assertThat(number(result, "probes")).isGreaterThan(100);
         assertThat(summary).anyMatch(line -> line.startsWith("Quiet "));
-        assertThat(number(saw, "errors")).isLessThan(5); // the leader goes away as well
-        assertThat(number(saw, "elections")).isBetween(1L, 3L); // the leader was stopped too
+        assertThat(number(result, "errors")).isLessThan(5); // the leader is restarted too
+        assertThat(number(result, "elections")).isBetween(1L, 3L); // the leader was stopped too
         Value.Fields members =
                 (Value.Fields)
-                        Objects.requireNonNull(saw.fields().get("longest_gap_of_members_ms"));
+                        Objects.requireNonNull(result.fields().get("longest_gap_of_members_ms"));
         for (HostAccess host : cluster.hosts()) {
             assertThat(number(members, host.name())).isGreaterThan(1_000);
             assertThat(summary).anyMatch(line -> line.startsWith(host.name() + " "));
         }
         assertThat(summary.get(summary.size() - 2)).startsWith("all");
         assertThat(summary.getLast()).startsWith("(gap: ");
-        assertThat(number(saw, "writes")).isPositive();
+        assertThat(number(result, "writes")).isPositive();
     }
 
     @Test
     @Order(1)
-    void what_stands_in_the_way_of_a_change_is_told_at_once_and_nothing_does_on_a_well_cluster()
+    void preflight_reports_all_blockers_and_none_on_a_healthy_cluster()
             throws Exception {
         assertThat(preflight("3.6.14", "etcd")).isInstanceOf(Change.None.class);
         assertThat(preflight("3.5.31", "etcd"))
@@ -171,7 +171,7 @@ final class AvailabilityIT {
                 instanceof ObservationMethod.Direct<PreflightModule.State>(var look)) {
             return module.diff(look.at(cluster.hosts().getFirst()), call);
         }
-        throw new AssertionError("it looks at hosts");
+        throw new AssertionError("expected a direct observation");
     }
 
     private static int shell(HostAccess host, String line) throws Exception {

@@ -43,11 +43,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Three members of 3.7 with TLS and SEC1 keys, looked at over SSH. */
+/** Queries three 3.7 members with TLS and SEC1 keys over SSH. */
 @Tag("modules")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class EtcdClusterIT {
-    /** Its address for clients comes first, then its other flags. */
+    /** Arguments: the unit name, the client URL, then any other etcd flags. */
     private static final String OTHER =
             """
             systemctl stop 'etcd-other-*'
@@ -105,7 +105,7 @@ final class EtcdClusterIT {
 
     @Test
     @Order(2)
-    void the_calls_that_the_stubs_lack_are_understood() throws Exception {
+    void calls_without_generated_stubs_work() throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
             assertThat(rpc.account()).isEqualTo(AuthStatus.OFF);
             rpc.downgrade(DowngradeAction.VALIDATE, "3.6", EtcdClient.CALL);
@@ -123,7 +123,7 @@ final class EtcdClusterIT {
 
     @Test
     @Order(3)
-    void a_certificate_of_another_authority_is_told_as_such() throws Exception {
+    void a_certificate_from_another_ca_is_reported() throws Exception {
         MemberAccess wrong =
                 new MemberAccess(
                         "etcd",
@@ -146,7 +146,7 @@ final class EtcdClusterIT {
 
     @Test
     @Order(4)
-    void the_guard_spares_a_follower_and_neither_the_leader_nor_the_second_when_one_is_away()
+    void the_guard_allows_a_follower_but_not_the_leader_or_a_second_member()
             throws Exception {
         ClusterState state = ClusterQuery.at(first(), MemberAccess.OF_MEMBERS);
         String leader = state.leader().map(MemberReport::host).orElseThrow();
@@ -181,7 +181,7 @@ final class EtcdClusterIT {
 
     @Test
     @Order(5)
-    void a_connection_stands_only_as_long_as_the_process_that_it_was_made_to() throws Exception {
+    void a_connection_is_valid_only_until_the_member_restarts() throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
             var _ = rpc.status();
             assertThat(rpc.stands()).isTrue();
@@ -190,16 +190,16 @@ final class EtcdClusterIT {
             var _ = rpc.status();
             assertThat(rpc.stands()).isFalse();
         }
-        try (EtcdClient anew = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
-            var _ = anew.status();
-            assertThat(anew.stands()).isTrue();
+        try (EtcdClient reconnected = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
+            var _ = reconnected.status();
+            assertThat(reconnected.stands()).isTrue();
         }
     }
 
-    /** A member keeps the hash of a compaction until it is started anew. */
+    /** A member keeps the hash of a compaction until it restarts. */
     @Test
     @Order(6)
-    void nothing_written_since_a_compaction_is_no_reason_not_to_compare_the_data()
+    void data_is_compared_even_without_writes_since_a_compaction()
             throws Exception {
         LabCluster etcd = cluster.lab().needCluster();
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
@@ -217,11 +217,11 @@ final class EtcdClusterIT {
                 Duration.ofSeconds(30));
     }
 
-    /** A member that was cut off finds the others again a moment after it reaches them. */
+    /** A partitioned member rejoins shortly after the network heals. */
     @Test
     @Order(11)
     @Timeout(120)
-    void right_after_a_cut_has_healed_the_cluster_is_healthy() throws Exception {
+    void the_cluster_is_healthy_right_after_a_partition_heals() throws Exception {
         LabFaults faults = new LabFaults(cluster.lab());
         LabFault cut = LabFault.of("cut-peers", Optional.empty());
         String leader =
@@ -248,19 +248,19 @@ final class EtcdClusterIT {
         assertThat(Rounds.diff(first(), health, call)).isInstanceOf(Change.None.class);
     }
 
-    /** Starts a cluster of one beside the member of the first host, as its own unit. */
+    /** Starts a single-member cluster in a separate unit on the first host. */
     private static void other(String... flags) throws Exception {
         others++;
-        String[] words = Stream.concat(Stream.of(other()), Stream.of(flags)).toArray(String[]::new);
-        assertThat(cluster.machine(first().name()).exec(OTHER, words).ok()).isTrue();
+        String[] arguments = Stream.concat(Stream.of(other()), Stream.of(flags)).toArray(String[]::new);
+        assertThat(cluster.machine(first().name()).exec(OTHER, arguments).ok()).isTrue();
     }
 
-    /** A name of its own each time: what is known of a unit's process counts for a moment. */
+    /** A new name each time, because a unit's process details are cached briefly. */
     private static String other() {
         return "etcd-other-" + others;
     }
 
-    private static void isAsked() throws Exception {
+    private static void assertQueryable() throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), unit(other()))) {
             assertThat(rpc.status().version()).isEqualTo("3.7.1");
             assertThat(rpc.clusterVersion()).isNotEmpty();
@@ -280,21 +280,21 @@ final class EtcdClusterIT {
 
     @Test
     @Order(7)
-    void a_member_with_a_certificate_that_it_made_itself_is_asked() throws Exception {
+    void a_member_with_auto_tls_can_be_queried() throws Exception {
         other("https://[::]:12379", "--auto-tls");
-        isAsked();
+        assertQueryable();
     }
 
     @Test
     @Order(8)
-    void a_member_that_answers_to_some_names_only_is_asked() throws Exception {
+    void a_member_with_a_host_whitelist_can_be_queried() throws Exception {
         other("http://127.0.0.1:12379", "--host-whitelist=etcd.example");
-        isAsked();
+        assertQueryable();
     }
 
     @Test
     @Order(9)
-    void a_member_whose_certificate_is_for_servers_only_is_asked_with_its_own_for_clients()
+    void a_member_with_a_server_only_certificate_is_queried_with_its_client_certificate()
             throws Exception {
         other(
                 "https://127.0.0.1:12379",
@@ -304,7 +304,7 @@ final class EtcdClusterIT {
                 "--client-key-file=client-key.pem",
                 "--client-cert-auth",
                 "--trusted-ca-file=ca.pem");
-        isAsked();
+        assertQueryable();
         assertThat(CertificateExpiryCheck.expiring(first(), unit(other()), Duration.ofDays(30)))
                 .hasSize(3)
                 .allSatisfy(one -> assertThat(one).contains("runs out at"));
@@ -312,7 +312,7 @@ final class EtcdClusterIT {
 
     @Test
     @Order(10)
-    void where_the_unit_has_another_name_that_is_told_as_the_words_to_type() {
+    void a_wrong_unit_name_suggests_the_right_one() {
         assertThatThrownBy(() -> MemberConnector.open(first(), unit("etcd-member")))
                 .isInstanceOfSatisfying(
                         Failure.class,

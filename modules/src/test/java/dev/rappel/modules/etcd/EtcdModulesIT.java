@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each module on a real cluster of 3.7: seen, changed, seen to be right. */
+/** Runs each module against a real 3.7 cluster, and checks that it converges. */
 @Tag("modules")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class EtcdModulesIT {
@@ -98,7 +98,7 @@ final class EtcdModulesIT {
 
     @Test
     @Order(1)
-    void a_member_tells_facts_and_the_cluster_is_well() throws Exception {
+    void members_report_facts_and_the_cluster_is_healthy() throws Exception {
         MemberFactsModule member = new MemberFactsModule();
         int leaders = 0;
         for (HostAccess host : cluster.hosts()) {
@@ -117,7 +117,7 @@ final class EtcdModulesIT {
 
     @Test
     @Order(2)
-    void a_snapshot_is_taken_once_and_is_whole(@TempDir Path folder) throws Exception {
+    void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path folder) throws Exception {
         SnapshotArguments args =
                 new SnapshotArguments(
                         folder.resolve("kept"),
@@ -143,7 +143,7 @@ final class EtcdModulesIT {
 
     @Test
     @Order(3)
-    void leadership_leaves_the_leader_and_nobody_else_does_anything() throws Exception {
+    void only_the_leader_transfers_leadership() throws Exception {
         String leader = leader();
         for (HostAccess host : cluster.hosts()) {
             if (!host.name().equals(leader)) {
@@ -161,7 +161,7 @@ final class EtcdModulesIT {
 
     @Test
     @Order(4)
-    void a_downgrade_is_enabled_on_every_member_and_called_off_again() throws Exception {
+    void a_downgrade_is_enabled_on_every_member_and_cancelled() throws Exception {
         DowngradeModule module = new DowngradeModule();
         DowngradeArguments enabled = downgrade(DowngradeArguments.State.ENABLED, "3.6");
         assertThat(converge(module, first(), enabled)).isTrue();
@@ -193,12 +193,12 @@ final class EtcdModulesIT {
 
     @Test
     @Order(6)
-    void what_has_arrived_is_verified_and_what_has_not_is_told() throws Exception {
+    void verify_accepts_the_running_version_and_reports_another() throws Exception {
         assertThat(converge(new VerifyModule(), first(), verify("3.7.1"))).isFalse();
         VerifyModule module = new VerifyModule();
         ModuleCall<VerifyArguments> call = ModuleCall.of(verify("3.6.14"));
         VerifyModule.State state = observe(module, first(), call);
-        // It may still arrive: that is waited for, and the time for it can run out.
+        // The version may still change, so the module waits for it and then times out.
         assertThat(module.diff(state, call)).isInstanceOf(Change.Some.class);
         assertThat(ClusterProblem.seen(state.findings())).contains("runs 3.7.1, not 3.6.14");
         Change.Some<VerifyModule.State> change =
@@ -210,7 +210,7 @@ final class EtcdModulesIT {
 
     @Test
     @Order(7)
-    void while_one_member_holds_other_data_no_snapshot_is_taken_and_nothing_is_waited_for(
+    void snapshot_and_verify_fail_while_the_data_of_one_member_differs(
             @TempDir Path folder) throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
             rpc.put("honey", "as sweet as ever", EtcdClient.CALL);

@@ -21,17 +21,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * A roll from 3.5.33 to 3.4.45 that was done by hand and written down, moment by moment: what the
- * members answered, what systemd said of them, which files they had.
- */
+/** A recording of a manual downgrade from 3.5.33 to 3.4.45: the members' responses, systemd properties and files at each step. */
 public final class Trace34 {
     public static final List<String> HOSTS = List.of("h1", "h2", "h3");
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String FOLDER = "trace-3.5-to-3.4/";
+    private static final String DIRECTORY = "trace-3.5-to-3.4/";
 
-    /** The moments, in the words of the record. */
+    /** The recorded steps, by their titles in the timeline. */
     public enum Moment {
         AT_REST("cluster of three, at rest"),
         STARTED_WITHOUT_SWITCH("started WITHOUT the compat switch"),
@@ -53,7 +50,7 @@ public final class Trace34 {
         }
     }
 
-    private final Map<String, String> told = new LinkedHashMap<>();
+    private final Map<String, String> entries = new LinkedHashMap<>();
 
     private Trace34(Moment moment) {
         boolean within = false;
@@ -62,10 +59,10 @@ public final class Trace34 {
                 within = line.endsWith(" " + moment.title);
             } else if (within && line.matches("h\\d \\S+ +.*")) {
                 String[] part = line.split(" +", 3);
-                told.put(part[0] + " " + part[1], part[2].strip());
+                entries.put(part[0] + " " + part[1], part[2].strip());
             }
         }
-        if (told.isEmpty()) {
+        if (entries.isEmpty()) {
             throw new IllegalArgumentException("no such moment: " + moment.title);
         }
     }
@@ -74,9 +71,9 @@ public final class Trace34 {
         return new Trace34(moment);
     }
 
-    /** A file of the record. */
+    /** Reads a file of the recording. */
     public static String text(String name) {
-        try (InputStream in = Trace34.class.getResourceAsStream(FOLDER + name)) {
+        try (InputStream in = Trace34.class.getResourceAsStream(DIRECTORY + name)) {
             return new String(
                     Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -84,13 +81,13 @@ public final class Trace34 {
         }
     }
 
-    /** The whole cluster, as it is seen when every host is asked. */
+    /** The cluster state that querying every host would return. */
     public ClusterState cluster() {
         List<ListedMember> members = members();
-        return new ClusterState(HOSTS.stream().map(host -> seen(host, members)).toList(), Map.of());
+        return new ClusterState(HOSTS.stream().map(host -> report(host, members)).toList(), Map.of());
     }
 
-    private MemberReport seen(String host, List<ListedMember> members) {
+    private MemberReport report(String host, List<ListedMember> members) {
         Optional<MemberStatus> status =
                 answer(host, "status", "Status")
                         .map(node -> {
@@ -110,7 +107,7 @@ public final class Trace34 {
         return new MemberReport.Answered(
                 host,
                 status.get(),
-                Recorded.clusterVersion(told(host, "/version")).orElseThrow(),
+                Recorded.clusterVersion(entry(host, "/version")).orElseThrow(),
                 members,
                 List.of(),
                 Optional.empty());
@@ -126,7 +123,7 @@ public final class Trace34 {
     /** systemd's properties of a host's unit. */
     public Map<String, String> systemd(String host) {
         Map<String, String> properties = new LinkedHashMap<>();
-        for (String property : told(host, "systemd").split(" +", -1)) {
+        for (String property : entry(host, "systemd").split(" +", -1)) {
             int equals = property.indexOf('=');
             properties.put(property.substring(0, equals), property.substring(equals + 1));
         }
@@ -135,17 +132,17 @@ public final class Trace34 {
 
     /** The names of the files in a host's {@code member/snap}. */
     public List<String> snap(String host) {
-        String all = told(host, "member/");
+        String all = entry(host, "member/");
         String snap = all.substring(all.indexOf("/snap: ") + 7, all.indexOf("  /"));
         return Arrays.asList(snap.split(" ", -1));
     }
 
-    private String told(String host, String what) {
-        return Objects.requireNonNull(told.get(host + " " + what), host + " " + what);
+    private String entry(String host, String key) {
+        return Objects.requireNonNull(entries.get(host + " " + key), host + " " + key);
     }
 
-    private Optional<JsonNode> answer(String host, String what, String field) {
-        return Optional.of(json(told(host, what)).path(0).path(field))
+    private Optional<JsonNode> answer(String host, String key, String field) {
+        return Optional.of(json(entry(host, key)).path(0).path(field))
                 .filter(node -> !node.isMissingNode());
     }
 

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every option of every minor, translated, as the real programs read it. */
+/** Checks every translated option of every minor version against the real binaries. */
 @Tag("modules")
 final class OracleIT {
     private static final ProgressListener QUIET =
@@ -32,8 +32,8 @@ final class OracleIT {
                         public void done(String outcome) {}
                     };
 
-    /** Options that change what is read, or are none of a member's own. */
-    private static final Set<String> OTHERS = Set.of("config-file", "version", "feature-gates");
+    /** Options that change how the others are read, or are not member settings. */
+    private static final Set<String> SKIPPED = Set.of("config-file", "version", "feature-gates");
 
     private static final Set<String> AFTER_3_4_23 =
             Set.of(
@@ -43,41 +43,41 @@ final class OracleIT {
                     "tls-max-version");
 
     @Test
-    void what_3_7_takes_is_translated_to_what_3_6_takes() throws Exception {
+    void options_of_3_7_are_translated_to_3_6() throws Exception {
         assertThat(refused(7, 6, new EtcdVersion(3, 6, 14))).isEmpty();
     }
 
     @Test
-    void what_3_6_takes_is_translated_to_what_3_5_takes() throws Exception {
+    void options_of_3_6_are_translated_to_3_5() throws Exception {
         assertThat(refused(6, 5, new EtcdVersion(3, 5, 33))).isEmpty();
     }
 
     @Test
-    void what_3_5_takes_is_translated_to_what_3_6_takes() throws Exception {
+    void options_of_3_5_are_translated_to_3_6() throws Exception {
         assertThat(refused(5, 6, new EtcdVersion(3, 6, 14))).isEmpty();
     }
 
     @Test
-    void what_3_6_takes_is_translated_to_what_3_7_takes() throws Exception {
+    void options_of_3_6_are_translated_to_3_7() throws Exception {
         assertThat(refused(6, 7, new EtcdVersion(3, 7, 1))).isEmpty();
     }
 
-    /** With the last 3.4 that is always to be had; what came after it is left out. */
+    /** Uses the last 3.4 that is always available, and skips options added after it. */
     @Test
-    void what_3_5_takes_is_translated_to_what_3_4_takes() throws Exception {
+    void options_of_3_5_are_translated_to_3_4() throws Exception {
         assertThat(refused(5, 4, new EtcdVersion(3, 4, 23))).isEmpty();
     }
 
-    /** The options that the target does not take, with the reason. */
+    /** Returns the options that the target rejects, with the reason. */
     private static Map<String, String> refused(int from, int to, EtcdVersion version)
             throws Exception {
         Path etcd = ReleaseStore.ofThisUser().get(version, ReleaseArch.here(), QUIET).etcd();
         Map<String, String> refused = new TreeMap<>();
         MinorVersion before = new MinorVersion(3, from);
-        int asked = 0;
+        int checked = 0;
         for (Map.Entry<String, KnownOptions.Option> flag :
                 KnownOptions.of(before).flags().entrySet()) {
-            if (OTHERS.contains(flag.getKey())) {
+            if (SKIPPED.contains(flag.getKey())) {
                 continue;
             }
             String given = "--" + flag.getKey() + "=" + value(flag.getValue());
@@ -102,21 +102,21 @@ final class OracleIT {
             if (!done.refusals().isEmpty()) {
                 continue;
             }
-            List<String> words = new ArrayList<>(List.of(etcd.toString()));
+            List<String> command = new ArrayList<>(List.of(etcd.toString()));
             done.flags().stream()
                     .filter(f -> to > 4 || !AFTER_3_4_23.contains(f.substring(2, f.indexOf('='))))
-                    .forEach(words::add);
-            words.add("--version");
+                    .forEach(command::add);
+            command.add("--version");
             LocalCommand.Result result =
-                    LocalCommand.of(words).within(Duration.ofSeconds(20)).run();
-            asked++;
+                    LocalCommand.of(command).within(Duration.ofSeconds(20)).run();
+            checked++;
             if (!result.ok()) {
                 refused.put(
                         given + " as " + done.flags(),
                         (result.err() + result.out()).lines().findFirst().orElse(""));
             }
         }
-        assertThat(asked).isGreaterThan(80);
+        assertThat(checked).isGreaterThan(80);
         return refused;
     }
 

@@ -40,7 +40,7 @@ final class Member35IT {
 
     @BeforeEach
     void up() throws Exception {
-        Path program =
+        Path binary =
                 ReleaseStore.ofThisUser()
                         .get(new EtcdVersion(3, 5, 33), ReleaseArch.here(), ProgressListener.SILENT)
                         .etcd();
@@ -48,7 +48,7 @@ final class Member35IT {
         String peers = "http://127.0.0.1:" + freePort();
         etcd =
                 new ProcessBuilder(
-                                program.toString(),
+                                binary.toString(),
                                 "--data-dir=" + folder.resolve("data"),
                                 "--listen-client-urls=" + clients,
                                 "--advertise-client-urls=" + clients,
@@ -67,8 +67,8 @@ final class Member35IT {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty());
-        while (!look().hasQuorum()
-                || !look().leader().orElseThrow().clusterVersion().equals("3.5.0")) {
+        while (!query().hasQuorum()
+                || !query().leader().orElseThrow().clusterVersion().equals("3.5.0")) {
             assertThat(etcd.isAlive()).isTrue();
             TimeUnit.MILLISECONDS.sleep(200);
         }
@@ -86,29 +86,29 @@ final class Member35IT {
         }
     }
 
-    private ClusterState look() throws Exception {
+    private ClusterState query() throws Exception {
         return ClusterQuery.at(host, access);
     }
 
     private DowngradeStatus pending() throws Exception {
-        return PendingDowngradeProbe.pending(host, access, look());
+        return PendingDowngradeProbe.pending(host, access, query());
     }
 
-    /** Asks for a change that is made and never answered. */
-    private void ask(DowngradeAction action, String target) throws Exception {
+    /** Sends a request that 3.5 applies but never responds to. */
+    private void request(DowngradeAction action, String target) throws Exception {
         try (EtcdClient rpc = MemberConnector.open(host, access)) {
             rpc.downgrade(action, target, Duration.ofSeconds(2));
-        } catch (Failure silent) {
-            assertThat(silent.why()).contains("no answer in time");
+        } catch (Failure timeout) {
+            assertThat(timeout.why()).contains("no answer in time");
         }
     }
 
     @Test
-    void a_downgrade_that_is_enabled_is_found_until_it_is_called_off() throws Exception {
+    void an_enabled_downgrade_is_detected_until_it_is_cancelled() throws Exception {
         assertThat(pending()).isEqualTo(DowngradeStatus.OFF);
-        ask(DowngradeAction.ENABLE, "3.4");
+        request(DowngradeAction.ENABLE, "3.4");
         assertThat(pending()).isEqualTo(DowngradeStatus.ON);
-        ask(DowngradeAction.CANCEL, "");
+        request(DowngradeAction.CANCEL, "");
         assertThat(pending()).isEqualTo(DowngradeStatus.OFF);
         assertThat(
                         UnreadableWalEntries.newest(

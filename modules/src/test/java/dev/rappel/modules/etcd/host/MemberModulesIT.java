@@ -53,7 +53,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A real member in each style: read, rewritten, restarted, broken and put back. */
+/** Reads, reconfigures, restarts, breaks and rolls back a real member in each configuration style. */
 @LabTest
 @Tag("modules")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -70,7 +70,7 @@ final class MemberModulesIT {
                     };
     private static final VersionNumber V36 = VersionNumber.parse("3.6.14").orElseThrow();
 
-    private static final Duration TIME = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SHOW =
             "systemctl show slow -p ActiveState,NRestarts,TimeoutStartUSec,NeedDaemonReload";
 
@@ -112,7 +112,7 @@ final class MemberModulesIT {
         }
     }
 
-    /** A new member of one, with a feature gate that 3.6 does not know. */
+    /** Starts a single-member cluster with a feature gate that 3.6 does not support. */
     private void boot(ConfigStyle style) throws Exception {
         ClusterSpec spec =
                 ClusterSpec.of(1, old.version())
@@ -125,7 +125,7 @@ final class MemberModulesIT {
 
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
-    void a_member_is_changed_and_a_program_that_does_not_serve_is_put_back(ConfigStyle style)
+    void a_member_is_changed_and_a_binary_that_does_not_serve_is_rolled_back(ConfigStyle style)
             throws Exception {
         boot(style);
 
@@ -183,14 +183,14 @@ final class MemberModulesIT {
         assertThat(texts(after)).isEqualTo(texts(before));
     }
 
-    /** People switch versions by {@code current} there, and can go on doing so. */
+    /** A layout that selects the version with a {@code current} symlink is preserved. */
     @Test
-    void a_link_between_versions_is_turned_and_turned_back() throws Exception {
+    void a_version_symlink_is_switched_and_rolled_back() throws Exception {
         boot(ConfigStyle.FLAGS);
         String shown =
                 "readlink /opt/etcd/current /usr/local/bin/etcd; etcdctl version | head -n 1";
         var _ =
-                said(
+                outputOf(
                         """
                         mkdir -p /opt/etcd/v3.7.1
                         mv /usr/local/bin/etcd* /opt/etcd/v3.7.1
@@ -201,21 +201,19 @@ final class MemberModulesIT {
             BinaryModule binaries =
                     new BinaryModule(ProgramVersionCache.none(), new LocalReleaseCache());
             Undo back = done(binaries, binary(false));
-            assertThat(said(shown))
+            assertThat(outputOf(shown))
                     .isEqualTo("v3.6.14\n/opt/etcd/current/etcd\netcdctl version: 3.6.14\n");
             undo(((Undo.Steps) back).steps());
-            assertThat(said(shown))
+            assertThat(outputOf(shown))
                     .isEqualTo("v3.7.1\n/opt/etcd/current/etcd\netcdctl version: 3.7.1\n");
         } finally {
-            var _ = said("mv -f /opt/etcd/v3.7.1/etcd* /usr/local/bin; rm -r /opt/etcd");
+            var _ = outputOf("mv -f /opt/etcd/v3.7.1/etcd* /usr/local/bin; rm -r /opt/etcd");
         }
     }
 
-    /**
-     * A member that answers reads, and would be the first of three that take no writes any more.
-     */
+    /** Such a member serves reads, but continuing the roll would leave the cluster rejecting writes. */
     @Test
-    void a_member_whose_quota_its_data_is_too_large_for_was_not_started_well() throws Exception {
+    void a_start_fails_when_the_data_exceeds_the_quota() throws Exception {
         boot(ConfigStyle.FLAGS);
         String folder = "/etc/systemd/system/etcd.service.d";
         machine.exec(
@@ -232,7 +230,7 @@ final class MemberModulesIT {
         }
     }
 
-    /** Options that 3.6 does not know are gone from the files there, and back in them here. */
+    /** Options that 3.6 lacks are removed by the downgrade and restored by the rollback. */
     @ParameterizedTest
     @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
     void a_configuration_comes_back_as_it_was(ConfigStyle style) throws Exception {
@@ -246,7 +244,7 @@ final class MemberModulesIT {
         assertThat(texts(observe(configs, up))).isNotEqualTo(texts(before));
         done(configs, up);
         assertThat(texts(observe(configs, up))).isEqualTo(texts(before));
-        // Not while somebody has changed it: that is translated, and said.
+        // A file that was edited meanwhile is translated instead of restored, with a message.
         done(configs, down);
         host.run(
                 Script.of(
@@ -257,7 +255,7 @@ final class MemberModulesIT {
         assertThat(configs.message(mine, up)).isPresent();
     }
 
-    /** systemd would end it after three seconds, and is told otherwise while it starts. */
+    /** The unit's three-second start timeout is extended for the duration of the start. */
     @Test
     void a_start_that_takes_longer_than_its_unit_allows_is_given_time() throws Exception {
         host.run(
@@ -272,20 +270,20 @@ final class MemberModulesIT {
                         Duration.ofSeconds(9)));
         var _ =
                 MemberScripts.one(
-                        host, "slow", MemberScripts.start(TIME, "slow.service", "30", "start"));
-        assertThat(host.run(Script.of(SHOW, TIME)).out())
+                        host, "slow", MemberScripts.start(TIMEOUT, "slow.service", "30", "start"));
+        assertThat(host.run(Script.of(SHOW, TIMEOUT)).out())
                 .contains("ActiveState=active", "NRestarts=0", "TimeoutStartUSec=3s");
         assertThat(tooSlow("restart").why()).contains("it did not serve within 4 s");
-        assertThat(host.run(Script.of(SHOW, TIME)).out())
+        assertThat(host.run(Script.of(SHOW, TIMEOUT)).out())
                 .contains("ActiveState=inactive", "TimeoutStartUSec=3s", "NeedDaemonReload=no");
 
         assertThat(tooSlow("back").why()).contains("it goes on starting");
-        // Nobody waits for it any more, and what it was told about its time goes all the same.
+        // The timeout override is removed even though nothing waits for the start any more.
         var _ =
-                said(
+                outputOf(
                         "timeout 20 sh -c 'until systemctl show slow | grep -q TimeoutStartUSec=3s;"
                                 + " do sleep 0.1; done'");
-        assertThat(said(SHOW))
+        assertThat(outputOf(SHOW))
                 .contains(
                         "ActiveState=active",
                         "NRestarts=0",
@@ -293,15 +291,15 @@ final class MemberModulesIT {
                         "NeedDaemonReload=no");
     }
 
-    /** With four seconds for what takes six. */
+    /** Allows four seconds for a start that takes six. */
     private Failure tooSlow(String how) {
-        Step start = MemberScripts.start(TIME, "slow.service", "4", how);
+        Step start = MemberScripts.start(TIMEOUT, "slow.service", "4", how);
         return catchThrowableOfType(Failure.class, () -> MemberScripts.one(host, "slow", start));
     }
 
-    /** As kube-apiserver and flanneld may require the member of their host. */
+    /** For example, kube-apiserver and flanneld may require the local member. */
     @Test
-    void what_requires_a_member_runs_again_after_it_also_when_its_new_program_did_not_serve()
+    void dependent_units_are_restarted_even_after_a_failed_start()
             throws Exception {
         var _ =
                 host.run(
@@ -321,35 +319,35 @@ final class MemberModulesIT {
                                 systemctl start needed first second third
                                 echo '# edited' >> needed.service
                                 """,
-                                TIME));
+                                TIMEOUT));
         String states = "systemctl is-active needed first second third idle | tr '\\n' ' '";
         String running = "active active active active inactive ";
-        assertThat(said(states)).isEqualTo(running);
-        assertThat(said("systemctl show needed -p NeedDaemonReload")).contains("=yes");
+        assertThat(outputOf(states)).isEqualTo(running);
+        assertThat(outputOf("systemctl show needed -p NeedDaemonReload")).contains("=yes");
 
         var _ = MemberScripts.one(host, "needed", started("restart"));
-        assertThat(said(states)).isEqualTo(running);
-        assertThat(said("systemctl show needed -p NeedDaemonReload")).contains("=no");
+        assertThat(outputOf(states)).isEqualTo(running);
+        assertThat(outputOf("systemctl show needed -p NeedDaemonReload")).contains("=no");
 
-        var _ = said("touch /run/broken");
+        var _ = outputOf("touch /run/broken");
         Failure failure =
                 catchThrowableOfType(
                         Failure.class, () -> MemberScripts.one(host, "needed", started("restart")));
         assertThat(failure.why()).contains("it ended right after its start");
-        assertThat(said(states)).isEqualTo("failed inactive inactive inactive inactive ");
+        assertThat(outputOf(states)).isEqualTo("failed inactive inactive inactive inactive ");
 
         var _ = MemberScripts.one(host, "needed", started("stop"));
-        var _ = said("rm /run/broken");
+        var _ = outputOf("rm /run/broken");
         var _ = MemberScripts.one(host, "needed", started("start"));
-        assertThat(said(states)).isEqualTo(running);
+        assertThat(outputOf(states)).isEqualTo(running);
     }
 
     private static Step started(String how) {
-        return MemberScripts.start(TIME, "needed.service", "20", how);
+        return MemberScripts.start(TIMEOUT, "needed.service", "20", how);
     }
 
-    private String said(String command) throws Failure, InterruptedException {
-        return host.run(Script.of(command, TIME)).out();
+    private String outputOf(String command) throws Failure, InterruptedException {
+        return host.run(Script.of(command, TIMEOUT)).out();
     }
 
     private static List<String> texts(DiscoveredMember member) {
@@ -397,7 +395,7 @@ final class MemberModulesIT {
                         true));
     }
 
-    /** Does all that is to do, proves that nothing is left, and gives the way back. */
+    /** Applies the change, asserts that nothing is left to do, and returns its rollback. */
     private <A extends Record, S> Undo done(Module<A, S> module, ModuleCall<A> call)
             throws Exception {
         S before = observe(module, call);
