@@ -22,7 +22,10 @@ record Command(Path folder) {
     /** The playbooks of this checkout. */
     static final Path PLAYBOOKS = findPlaybooks();
 
-    /** Catches only hangs: downgrading five members can take over six minutes on a machine that is also building. */
+    /**
+     * Catches only hangs: downgrading five members can take over six minutes on a machine that is
+     * also building.
+     */
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private static Path findPlaybooks() {

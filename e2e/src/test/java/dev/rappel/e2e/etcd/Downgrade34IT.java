@@ -27,7 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Downgrades from 3.5 to the last 3.4 under load. Skipped where that 3.4 archive is unavailable; {@link Return34IT}, {@link Refused34IT} and {@link Styles34IT} cover what can be tested without it. */
+/**
+ * Downgrades from 3.5 to the last 3.4 under load. Skipped where that 3.4 archive is unavailable;
+ * {@link Return34IT}, {@link Refused34IT} and {@link Styles34IT} cover what can be tested without
+ * it.
+ */
 @LabTest
 @Tag("versions")
 final class Downgrade34IT {

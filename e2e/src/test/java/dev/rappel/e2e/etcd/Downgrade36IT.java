@@ -18,7 +18,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Downgrades from 3.7 through 3.6 to 3.5, and rolls back to 3.7. Many options are renamed between these versions, 3.5 members do not report whether a downgrade has finished, and their WAL entries crash 3.7.1 at startup. */
+/**
+ * Downgrades from 3.7 through 3.6 to 3.5, and rolls back to 3.7. Many options are renamed between
+ * these versions, 3.5 members do not report whether a downgrade has finished, and their WAL entries
+ * crash 3.7.1 at startup.
+ */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
@@ -77,7 +81,7 @@ final class Downgrade36IT {
 
         LocalCommand.Result up = roll.rappel("run", cancel, "-y");
         assertThat(up.status()).as(up.out() + up.err()).isZero();
-        assertThat(up.out()).contains("has entries of 3.5, on which 3.7.0 to 3.7.3 end");
+        assertThat(up.out()).contains("written by 3.5, which crash 3.7.0 to 3.7.3");
         roll.isWholly(OLD.toString());
     }
 

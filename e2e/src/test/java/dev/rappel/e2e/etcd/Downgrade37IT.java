@@ -46,8 +46,7 @@ final class Downgrade37IT {
 
     @Test
     @Tag("smoke")
-    void three_members_with_ten_thousand_keys_are_downgraded_without_data_loss()
-            throws Exception {
+    void three_members_with_ten_thousand_keys_are_downgraded_without_data_loss() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         seed(roll);
         assertThat(roll.keys("seed/")).isEqualTo(KEYS);
@@ -59,7 +58,8 @@ final class Downgrade37IT {
         assertThat(roll.versions().values()).containsOnly("3.7.1");
 
         // Baseline: the requests that a leadership transfer alone fails under this load.
-        long baseline = HandOver.cost(roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
+        long baseline =
+                HandOver.cost(roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
         roll.lead("etcd2");
 
         LoadReport report;
@@ -78,7 +78,8 @@ final class Downgrade37IT {
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         roll.isWholly(NEW.toString());
         assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(report.writes().failed() + report.reads().failed()).isLessThanOrEqualTo(baseline);
+        assertThat(report.writes().failed() + report.reads().failed())
+                .isLessThanOrEqualTo(baseline);
         assertThat(report.leadership().changes()).isEqualTo(1);
         assertOneAtATime(roll);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
@@ -123,7 +124,7 @@ final class Downgrade37IT {
                         "etcd_restart_all=true");
         for (LocalCommand.Result plan : List.of(restart, roll.plan())) {
             assertThat(plan.out())
-                    .contains("--name is given twice")
+                    .contains("--name is set twice")
                     .contains("refuses /etc/etcd/pki/peer.pem (unknown authority)")
                     .contains("peer-key.pem is not the key of /etc/etcd/pki/peer.pem");
         }

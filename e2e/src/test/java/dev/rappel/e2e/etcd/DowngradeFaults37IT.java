@@ -112,7 +112,7 @@ final class DowngradeFaults37IT {
         LocalCommand.Result run = roll.runSaved("plan.json");
 
         assertThat(run.status()).as(run.out() + run.err()).isEqualTo(4);
-        assertThat(run.out()).contains("etcd does not run on etcd3");
+        assertThat(run.out()).contains("etcd is not running on etcd3");
         assertThat(roll.processes()).isEqualTo(before);
         assertThat(roll.host("etcd1").exec("test -e /var/lib/rappel/etcd").ok()).isFalse();
     }
@@ -161,7 +161,10 @@ final class DowngradeFaults37IT {
         }
     }
 
-    /** One member was downgraded manually after the downgrade was enabled, and all members have a feature gate that exists only in 3.7. */
+    /**
+     * One member was downgraded manually after the downgrade was enabled, and all members have a
+     * feature gate that exists only in 3.7.
+     */
     @Test
     void a_partial_manual_downgrade_is_completed_and_a_feature_gate_is_translated()
             throws Exception {
@@ -229,7 +232,10 @@ final class DowngradeFaults37IT {
         return roll;
     }
 
-    /** Hides the server key whenever etcd of this minor version starts, and restores it for any other. */
+    /**
+     * Hides the server key whenever etcd of this minor version starts, and restores it for any
+     * other.
+     */
     private static void cannotServe(LabHost host, String minor) throws Exception {
         host.putText(
                 """

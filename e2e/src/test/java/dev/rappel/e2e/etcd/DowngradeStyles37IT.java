@@ -20,7 +20,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Downgrades a single member in each configuration style, behind a jump host. The key format and WAL location vary with the style. The cluster is unavailable while its only member is down, but acknowledged writes must survive. */
+/**
+ * Downgrades a single member in each configuration style, behind a jump host. The key format and
+ * WAL location vary with the style. The cluster is unavailable while its only member is down, but
+ * acknowledged writes must survive.
+ */
 @LabTest
 @Tag("versions")
 @Tag("slow")

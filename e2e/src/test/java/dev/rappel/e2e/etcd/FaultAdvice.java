@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the next commands from a failed run's help text, as an operator would. Health checks are ignored, because they change nothing.
+ * Parses the next commands from a failed run's help text, as an operator would. Health checks are
+ * ignored, because they change nothing.
  *
  * @param text the help of all failures of the run, and the output of {@code rappel status}
  */
@@ -32,12 +33,12 @@ record FaultAdvice(String text) {
             }
         }
         // Earlier runs are listed below the newest.
-        return new FaultAdvice(all + status.split("\nbefore it:", 2)[0]);
+        return new FaultAdvice(all + status.split("\nearlier runs:", 2)[0]);
     }
 
     /**
- * Returns the arguments of each suggested command, in order of appearance.
- *
+     * Returns the arguments of each suggested command, in order of appearance.
+     *
      * @param again the arguments of the previous command
      */
     List<List<String>> commands(List<String> again, FaultedRoll roll) {

@@ -7,7 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The moment at which a fault is injected: shortly after the nth event of a kind. Counting events makes it independent of the machine's speed.
+ * The moment at which a fault is injected: shortly after the nth event of a kind. Counting events
+ * makes it independent of the machine's speed.
  *
  * @param name a label for the test's output
  */

@@ -13,14 +13,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Probes each member several times a second, and reports members that Rappel stopped while another one was down. */
+/**
+ * Probes each member several times a second, and reports members that Rappel stopped while another
+ * one was down.
+ */
 final class FaultWatch {
     /** The metrics port, which the cluster must serve without TLS. */
     static final int PORT = 2381;
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(150);
 
-    /** The maximum age of the guard's check when a member is stopped. A failure within this window cannot be detected. */
+    /**
+     * The maximum age of the guard's check when a member is stopped. A failure within this window
+     * cannot be detected.
+     */
     private static final Duration MAX_GUARD_AGE = Duration.ofSeconds(5);
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -89,8 +95,8 @@ final class FaultWatch {
     }
 
     /**
- * Describes each stop that lost the quorum. Valid only after {@link #end}.
- *
+     * Describes each stop that lost the quorum. Valid only after {@link #end}.
+     *
      * @param stops when systemd began to stop which member
      * @param events the events of all runs in this period
      */

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A running {@code rappel … --json} process, whose events can be awaited and which can be signalled. */
+/**
+ * A running {@code rappel … --json} process, whose events can be awaited and which can be
+ * signalled.
+ */
 final class FaultedRun {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -16,7 +16,10 @@ final class HandOver {
 
     private HandOver() {}
 
-    /** Returns the maximum number of failed requests over several transfers, and at least the number of client threads, each of which always has a request in flight. */
+    /**
+     * Returns the maximum number of failed requests over several transfers, and at least the number
+     * of client threads, each of which always has a request in flight.
+     */
     static long cost(TestRoll roll, LoadSpec load) throws Failure, InterruptedException {
         long max = (long) load.writers() + load.readers();
         for (int i = 0; i < TIMES; i++) {

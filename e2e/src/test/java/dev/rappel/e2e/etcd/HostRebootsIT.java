@@ -46,8 +46,7 @@ final class HostRebootsIT {
             """;
 
     @Test
-    void hosts_are_updated_and_rebooted_one_at_a_time_without_data_loss()
-            throws Exception {
+    void hosts_are_updated_and_rebooted_one_at_a_time_without_data_loss() throws Exception {
         TestSite site = TestSite.up("it-reboots", 3, HostOptions.standard());
         try {
             TestRoll roll =

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Changes that would keep a member from rejoining are blocked, or rolled back on the first host. */
+/**
+ * Changes that would keep a member from rejoining are blocked, or rolled back on the first host.
+ */
 @LabTest
 @Tag("maintenance")
 @Tag("slow")

@@ -24,7 +24,7 @@ final class Playbook34 {
 
     private static final String TASK =
             """
-                - name: Bring the configuration to 3.4
+                - name: Translate the configuration to 3.4
                   etcd.config:
                     from: "3.5"
                     to: "{{etcd_step_version}}"
@@ -55,7 +55,10 @@ final class Playbook34 {
         return replaced(StandalonePlaybook.of("3.5", "3.4"), TASK, "");
     }
 
-    /** Like {@link #withoutConfiguration}, but host variables choose between replacing the binary and only restarting. */
+    /**
+     * Like {@link #withoutConfiguration}, but host variables choose between replacing the binary
+     * and only restarting.
+     */
     static String turnByTurn() throws IOException {
         String text =
                 replaced(

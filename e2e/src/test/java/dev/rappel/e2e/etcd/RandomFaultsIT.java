@@ -21,7 +21,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Alternates downgrades and rollbacks under load, each with a random fault. {@code -Dturns=60} sets the number of iterations, {@code -Dseed=…} repeats a sequence, and {@code -Dfaults=CTRL_C,ASLEEP} selects the faults. */
+/**
+ * Alternates downgrades and rollbacks under load, each with a random fault. {@code -Dturns=60} sets
+ * the number of iterations, {@code -Dseed=…} repeats a sequence, and {@code -Dfaults=CTRL_C,ASLEEP}
+ * selects the faults.
+ */
 @LabTest
 @Tag("versions")
 @Tag("slow")

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** One downgrade or rollback with one fault, after which Rappel's suggested commands are run as an operator would run them. */
+/**
+ * One downgrade or rollback with one fault, after which Rappel's suggested commands are run as an
+ * operator would run them.
+ */
 final class RandomTurn {
     /** The most commands that an operator can be expected to follow. */
     private static final int MAX_COMMANDS = 8;
@@ -40,7 +43,10 @@ final class RandomTurn {
         this.errors = folder.resolve("errors.txt");
     }
 
-    /** Runs the iteration, and asserts that no write is lost and that the suggested commands recover. */
+    /**
+     * Runs the iteration, and asserts that no write is lost and that the suggested commands
+     * recover.
+     */
     void play() throws Exception {
         boolean down = roll.versions().containsValue(TestSite.OLD.toString());
         List<String> words = commands.words(down ? TestRoll.DOWN : TestRoll.CANCEL);
@@ -104,7 +110,8 @@ final class RandomTurn {
                 roll.host(command.host()).exec(command.command());
             }
             // If no run started, there is nothing to resume, so repeat the command.
-            boolean started = newEvents.stream().anyMatch(event -> FaultMoment.is(event, "run_started"));
+            boolean started =
+                    newEvents.stream().anyMatch(event -> FaultMoment.is(event, "run_started"));
             List<List<String>> next = started ? advice.commands(words, commands) : List.of(words);
             assertThat(next).as("next commands in: " + advice.text()).isNotEmpty();
             System.out.println(advice.text().strip().indent(4));

@@ -80,7 +80,7 @@ final class RecoveryIT {
         LocalCommand.Result done = roll.rappel("run", playbook, "-y", "-e", snapshot);
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         assertThat(done.out())
-                .contains("the cluster serves nobody", "every write since", "is kept in");
+                .contains("the cluster is unavailable", "every write since", "is kept in");
 
         assertThat(roll.cluster().etcdctl("get", "k", "--print-value-only").out().strip())
                 .isEqualTo("kept");
@@ -131,8 +131,7 @@ final class RecoveryIT {
                         roll.folder().resolve("new"), KeyFormat.PKCS8, Clock.systemUTC());
         issue(ca, roll.cluster().members(), files);
         Path both =
-                roll.written(
-                        "both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));
+                roll.written("both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));
         Path playbook = Command.PLAYBOOKS.resolve("etcd-renew-certificates.yml");
         String folder = "etcd_certificates=" + files;
 
@@ -144,16 +143,16 @@ final class RecoveryIT {
                                 .perSecond(RATE))) {
             LocalCommand.Result trust = roll.rappel("run", playbook, "-y", "-e", folder);
             assertThat(trust.status()).as(trust.out() + trust.err()).isZero();
-            assertThat(trust.out()).contains("first all members trust", "then run this playbook");
+            assertThat(trust.out()).contains("to trust the new CA", "then run this playbook");
             LocalCommand.Result renewed = roll.rappel("run", playbook, "-y", "-e", folder);
             assertThat(renewed.status()).as(renewed.out() + renewed.err()).isZero();
-            assertThat(renewed.out()).contains("0 restarts", "the old authority is still trusted");
+            assertThat(renewed.out()).contains("0 restarts", "the old CA is still trusted");
             report = clients.stop();
         }
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
 
         String drop = "etcd_drop_old_authority=true";
-        roll.killAt("task_ended.*Put the new files there", playbook, "-e", folder, "-e", drop);
+        roll.killAt("task_ended.*Install the new certificates", playbook, "-e", folder, "-e", drop);
         LocalCommand.Result gone = roll.resume();
         assertThat(gone.status()).as(gone.out() + gone.err()).isZero();
         for (String host : roll.hosts()) {

@@ -71,16 +71,16 @@ final class Refused34IT {
             assertThat(run.status()).isEqualTo(BLOCKED);
             assertThat(run.out() + run.err())
                     .contains("the target: 3.4.31 is too old a patch of 3.4")
-                    .contains("take 3.4.32 or newer")
+                    .contains("use 3.4.32 or newer")
                     .contains(
                             "authentication is on, and etcd 3.4 and 3.5 store passwords"
                                     + " differently")
-                    .contains("first etcdctl auth disable and delete the users")
+                    .contains("etcdctl auth disable and delete the users")
                     .contains(
                             "etcd2: ETCD_PEER_CLIENT_CERT_FILE=/etc/etcd/pki/client.pem"
                                     + " (/etc/systemd/system/etcd.service.d/zz-test.conf): etcd"
-                                    + " 3.4 cannot use another certificate")
-                    .contains("change or remove it by hand on all members");
+                                    + " 3.4 cannot use separate certificates")
+                    .contains("change or remove it manually on all members");
             assertThat(roll.untouched()).isEqualTo(before);
         } finally {
             etcdctl("--user=root:pw", "auth", "disable");
@@ -106,7 +106,7 @@ final class Refused34IT {
             unanswered("downgrade", "enable", "3.4");
             LocalCommand.Result refused = plan();
             assertThat(refused.out() + refused.err())
-                    .contains("a downgrade is enabled on it")
+                    .contains("the cluster: a downgrade is enabled")
                     .contains("etcdctl downgrade cancel");
             assertThat(refused.status()).isEqualTo(BLOCKED);
             unanswered("downgrade", "cancel");
@@ -117,7 +117,9 @@ final class Refused34IT {
         }
     }
 
-    /** 3.5 applies the request but never responds; either the client or the server times out first. */
+    /**
+     * 3.5 applies the request but never responds; either the client or the server times out first.
+     */
     private static void unanswered(String... arguments) throws Exception {
         assertThat(roll.cluster().etcdctl(arguments).err())
                 .containsAnyOf("context deadline exceeded", "request timed out");
@@ -144,7 +146,10 @@ final class Refused34IT {
         assertThat(roll.cluster().status().whole()).isTrue();
     }
 
-    /** Without {@code next-cluster-version-compatible}, 3.4 exits on 3.5 data. The first member is only restarted, so the second is the first to get the new binary. */
+    /**
+     * Without {@code next-cluster-version-compatible}, 3.4 exits on 3.5 data. The first member is
+     * only restarted, so the second is the first to get the new binary.
+     */
     @Test
     void a_3_4_that_cannot_start_on_3_5_data_is_rolled_back_before_the_member_is_stopped()
             throws Exception {
@@ -168,7 +173,7 @@ final class Refused34IT {
         }
         assertThat(run.status()).as(run.out() + run.err()).isEqualTo(ROLLED_BACK);
         assertThat(run.out() + run.err())
-                .contains("does not start on data of 3.5 without next-cluster-version-compatible")
+                .contains("cannot start on 3.5 data without next-cluster-version-compatible")
                 .contains("etcd-downgrade-3.5-to-3.4.yml");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(roll.rolled(1)).containsExactly("etcd1");

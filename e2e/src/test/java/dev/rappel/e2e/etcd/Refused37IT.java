@@ -70,11 +70,13 @@ final class Refused37IT {
         String output = refused(three, "-e", "etcd_target=3.5.33", "-e", "etcd_archive=" + archive);
         assertThat(output)
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
-                .contains("go to 3.6 first");
+                .contains("change to 3.6 first");
         for (String host : three.hosts()) {
-            assertThat(output).contains(host + ": it is a x86_64, and the release is for aarch64");
+            assertThat(output)
+                    .contains(
+                            host + ": its architecture is x86_64, but the release is for aarch64");
         }
-        assertThat(output).contains("take the release for amd64");
+        assertThat(output).contains("use the release for amd64");
     }
 
     @Test
@@ -84,7 +86,7 @@ final class Refused37IT {
         host.exec("systemctl stop etcd");
         try {
             assertThat(refused(three))
-                    .contains("etcd3: etcd does not run on etcd3")
+                    .contains("etcd3: etcd is not running on etcd3")
                     .contains("systemctl status etcd");
         } finally {
             host.exec("systemctl start etcd");
@@ -97,9 +99,9 @@ final class Refused37IT {
         String output = refused(three.knowing("etcd1", "etcd2"));
         assertThat(output)
                 .containsPattern(
-                        "the member etcd3 \\([0-9a-f]+, https://.*:2380\\): it is on no host of this"
+                        "member etcd3 \\([0-9a-f]+, https://.*:2380\\): not on any host of this"
                                 + " play")
-                .contains("add its host to the play: to its group in the inventory");
+                .contains("add its host to the play: to its inventory group");
     }
 
     @Test
@@ -109,7 +111,7 @@ final class Refused37IT {
         try {
             assertThat(refused(three))
                     .containsPattern(
-                            "etcd2: only [12] MiB are free at /var/lib/etcd, whose database has")
+                            "etcd2: only [12] MiB free at /var/lib/etcd, where the database takes")
                     .contains("free 2.5 times the size of the database");
         } finally {
             HostFaults.undo(three.host("etcd2"), new HostFault.FillDisk(DATA, LEFT));
@@ -139,10 +141,10 @@ final class Refused37IT {
             assertThat(output)
                     .contains(
                             "etcd1: /usr/local/bin/etcd belongs to the package etcd-server, whose"
-                                    + " next upgrade brings its own one back")
+                                    + " next upgrade would overwrite it")
                     .contains("apt-mark hold etcd-server")
                     .contains("etcd2: cannot write to /usr/local/bin")
-                    .contains("etcd3: etcd.service does not start an etcd of this host")
+                    .contains("etcd3: etcd.service does not start an etcd binary")
                     .doesNotContain("belongs to the package etcd-client");
             three.host("etcd1").exec("apt-mark hold etcd-server");
             assertThat(refused(three)).doesNotContain("belongs to the package");
@@ -171,22 +173,22 @@ final class Refused37IT {
         String output = refused(four, "-e", "etcd_target=3.5.31", "-e", "etcd_archive=" + archive);
 
         assertThat(output)
-                .contains("problems were found, and nothing was touched:")
-                .contains("etcd3: etcd does not run on etcd3")
+                .contains("problems were found, and nothing was changed:")
+                .contains("etcd3: etcd is not running on etcd3")
                 .contains("alarm NOSPACE")
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
                 .contains("the target: 3.5.31 is too old a patch of 3.5")
                 .contains("etcd4: it is a learner")
-                .contains("etcd1: it is a x86_64, and the release is for aarch64")
-                .containsPattern("etcd2: only [12] MiB are free at /var/lib/etcd")
+                .contains("etcd1: its architecture is x86_64, but the release is for aarch64")
+                .containsPattern("etcd2: only [12] MiB free at /var/lib/etcd")
                 .doesNotContain("not supported for learner");
         assertThat(output)
-                .contains("see why: systemctl status etcd")
-                .contains("make room and take writes again: etcd-defrag.yml")
-                .contains("go to 3.6 first")
-                .contains("take 3.5.32 or newer")
+                .contains("check: systemctl status etcd")
+                .contains("disarm the alarm: etcd-defrag.yml")
+                .contains("change to 3.6 first")
+                .contains("use 3.5.32 or newer")
                 .contains("promote or remove it first: etcdctl member promote ")
-                .contains("take the release for amd64")
+                .contains("use the release for amd64")
                 .contains("free 2.5 times the size of the database");
     }
 

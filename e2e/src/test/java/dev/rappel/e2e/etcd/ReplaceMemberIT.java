@@ -57,7 +57,7 @@ final class ReplaceMemberIT {
                 assertThat(members(roll)).hasSize(5);
 
                 lead(roll, "etcd4");
-                assertThat(run(all, certificates, "etcd4,etcd5")).contains("handing leadership to");
+                assertThat(run(all, certificates, "etcd4,etcd5")).contains("leadership etcd4 →");
                 LocalCommand.Result again =
                         rappel("plan", all, certificates, "etcd4,etcd5", "--detailed-exitcode");
                 assertThat(again.status()).as(again.out() + again.err()).isZero();

@@ -17,7 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A partial upgrade from 3.4 to 3.5: two members run 3.5 and one 3.4, so the cluster version is still 3.4. A 3.4 before 3.4.32 would start on the 3.5 data but leave stale metadata that a later 3.5 trusts, so the rollback is refused. */
+/**
+ * A partial upgrade from 3.4 to 3.5: two members run 3.5 and one 3.4, so the cluster version is
+ * still 3.4. A 3.4 before 3.4.32 would start on the 3.5 data but leave stale metadata that a later
+ * 3.5 trusts, so the rollback is refused.
+ */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
@@ -29,8 +33,8 @@ final class Return34IT {
     private static final String ANY = "etcd_any_patch=true";
 
     @Test
-    void a_mixed_cluster_is_not_rolled_back_to_a_3_4_that_leaves_stale_3_5_metadata(
-            TestSite site) throws Exception {
+    void a_mixed_cluster_is_not_rolled_back_to_a_3_4_that_leaves_stale_3_5_metadata(TestSite site)
+            throws Exception {
         Release old = Playbook34.release(Playbook34.TOO_OLD);
         Release next = Playbook34.release(Playbook34.OLD);
 

@@ -13,7 +13,7 @@ final class StandalonePlaybook {
         return Files.readString(Command.PLAYBOOKS.resolve("etcd/change-version.yml"))
                 .replace("{{etcd_from}}", from)
                 .replace("{{etcd_to}}", to)
-                .replace("{{etcd_way_back}}", "the way back")
+                .replace("{{etcd_way_back}}", "the rollback playbook")
                 .replace("version(etcd_from)", "version('" + from + "')")
                 .replace("version(etcd_to)", "version('" + to + "')");
     }

@@ -83,7 +83,8 @@ final class StaticPodIT {
         try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             roll.isWholly("3.6.14");
-            assertSucceeds(playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
+            assertSucceeds(
+                    playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
             assertThat(host.exec("cat " + MANIFEST).out())
                     .isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
 

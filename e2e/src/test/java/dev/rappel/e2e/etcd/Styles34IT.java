@@ -33,7 +33,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Plans the downgrade of a 3.5 member in each configuration style, and checks that a real 3.4 starts with the translated configuration. 3.4.23 is too old for 3.5 data, so it starts with an empty data directory. */
+/**
+ * Plans the downgrade of a 3.5 member in each configuration style, and checks that a real 3.4
+ * starts with the translated configuration. 3.4.23 is too old for 3.5 data, so it starts with an
+ * empty data directory.
+ */
 @LabTest
 @Tag("versions")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -91,8 +95,7 @@ final class Styles34IT {
     }
 
     @Test
-    void every_style_is_translated_and_a_real_3_4_starts_with_the_result()
-            throws Exception {
+    void every_style_is_translated_and_a_real_3_4_starts_with_the_result() throws Exception {
         Path group = Files.writeString(folder.resolve("etcd.yml"), "etcd: {children: {hosts: }}\n");
         for (int i = 0; i < STYLES.length; i++) {
             LocalCommand.Result plan =
@@ -117,7 +120,7 @@ final class Styles34IT {
             assertThat(plan.status()).as(STYLES[i].word()).isZero();
             assertThat(plan.out())
                     .as(STYLES[i].word())
-                    .contains("etcd 3.4 does not have it; it pauses 10 ms")
+                    .contains("etcd 3.4 does not support it; it pauses 10 ms")
                     .containsIgnoringCase(
                             STYLES[i] == ConfigStyle.FILE
                                     ? "next-cluster-version-compatible: true"

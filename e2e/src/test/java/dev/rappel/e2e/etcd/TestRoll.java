@@ -105,7 +105,11 @@ final class TestRoll {
         return cluster.members().stream().map(LabMember::name).toList();
     }
 
-    /** Runs {@code rappel VERB PLAYBOOK -i …} with these arguments to completion. Adds the 3.6 archive unless the arguments name one or the playbook takes none; rollbacks use the binaries kept on the hosts and would report the variable as unused. */
+    /**
+     * Runs {@code rappel VERB PLAYBOOK -i …} with these arguments to completion. Adds the 3.6
+     * archive unless the arguments name one or the playbook takes none; rollbacks use the binaries
+     * kept on the hosts and would report the variable as unused.
+     */
     LocalCommand.Result rappel(String verb, Path playbook, String... arguments)
             throws Failure, InterruptedException {
         List<String> all = new ArrayList<>(List.of(verb, playbook.toString()));
@@ -113,7 +117,8 @@ final class TestRoll {
         String name = playbook.getFileName().toString();
         if (!NO_ARCHIVE.contains(name)
                 && !name.startsWith("etcd-back-to-")
-                && Arrays.stream(arguments).noneMatch(argument -> argument.startsWith("etcd_archive="))) {
+                && Arrays.stream(arguments)
+                        .noneMatch(argument -> argument.startsWith("etcd_archive="))) {
             all.addAll(List.of("-e", "etcd_archive=" + site.release(TestSite.NEW).archive()));
         }
         all.addAll(Arrays.asList(arguments));
@@ -124,7 +129,8 @@ final class TestRoll {
      * Runs a playbook that needs no archive, and kills the run at the first JSON event that
      * matches.
      */
-    void killAt(String event, Path playbook, String... arguments) throws Failure, InterruptedException {
+    void killAt(String event, Path playbook, String... arguments)
+            throws Failure, InterruptedException {
         List<String> all =
                 new ArrayList<>(
                         List.of("run", playbook.toString(), "-y", "-i", inventory.toString()));
@@ -230,7 +236,9 @@ final class TestRoll {
                 .allSatisfy(a -> assertThat(a.version().toString()).isEqualTo(version));
     }
 
-    /** Waits until all members agree on a leader, and returns its name, which is also its host's. */
+    /**
+     * Waits until all members agree on a leader, and returns its name, which is also its host's.
+     */
     String leader() throws Failure, InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {

@@ -68,7 +68,10 @@ final class TestSite {
         return store.get(version, ReleaseArch.here(), ProgressListener.SILENT);
     }
 
-    /** Creates a cluster on the first hosts, replacing any earlier one, and waits until the cluster version matches the members'. */
+    /**
+     * Creates a cluster on the first hosts, replacing any earlier one, and waits until the cluster
+     * version matches the members'.
+     */
     TestRoll cluster(ClusterSpec spec) throws Failure, InterruptedException, IOException {
         List<LabHost> members = hosts.targets().subList(0, spec.hosts());
         for (LabHost host : members) {

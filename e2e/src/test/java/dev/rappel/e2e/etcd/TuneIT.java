@@ -55,8 +55,7 @@ final class TuneIT {
     }
 
     @Test
-    void timers_are_raised_and_lowered_in_two_passes_without_extra_elections()
-            throws Exception {
+    void timers_are_raised_and_lowered_in_two_passes_without_extra_elections() throws Exception {
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("tune/").perSecond(100))) {
             succeeds("run", timers(500, 2500));
@@ -159,7 +158,7 @@ final class TuneIT {
         }
         assertThat(succeeds("run", "-e", "tune=heartbeat", "-e", "etcd_heartbeat=150"))
                 .contains("the disk of etcd2 is slow")
-                .contains("longer timers do not cure a slow disk")
+                .contains("longer timers do not fix a slow disk")
                 .contains("0 changed");
         HostFaults.undo(roll.host("etcd2"), disk);
     }

@@ -41,7 +41,12 @@ final class Tunnel implements AutoCloseable {
                                         "ExitOnForwardFailure=yes",
                                         "-N",
                                         "-L",
-                                        "127.0.0.1:" + port + ":" + host.address() + ":" + CLIENT_PORT,
+                                        "127.0.0.1:"
+                                                + port
+                                                + ":"
+                                                + host.address()
+                                                + ":"
+                                                + CLIENT_PORT,
                                         LabHosts.JUMP))
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)

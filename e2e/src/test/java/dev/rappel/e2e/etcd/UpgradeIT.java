@@ -84,7 +84,8 @@ final class UpgradeIT {
 
     private static void changeVersion(TestRoll roll, EtcdVersion target) throws Exception {
         Path playbook = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
-        List<String> arguments = List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
+        List<String> arguments =
+                List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
         LocalCommand.Result done = roll.rappel("run", playbook, with(arguments, "-y"));
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         roll.isWholly(target.toString());

@@ -69,8 +69,7 @@ final class AvailabilityIT {
 
     @Test
     @Order(2)
-    void member_restarts_are_recorded_and_barely_affect_clients()
-            throws Exception {
+    void member_restarts_are_recorded_and_barely_affect_clients() throws Exception {
         AvailabilityModule module = new AvailabilityModule();
         ModuleCall<AvailabilityArguments> call = ModuleCall.of(arguments());
         HostAccess first = cluster.hosts().getFirst();
@@ -98,7 +97,9 @@ final class AvailabilityIT {
         assertThat(shell(replaced, REPLACED)).isZero();
         Thread.sleep(3_000); // the probe reconnects within two seconds
         try (EtcdClient otherCluster = MemberConnector.own(replaced, MemberAccess.OF_MEMBERS)) {
-            assertThat(otherCluster.countKeys()).as("writes of the probe to another cluster").isZero();
+            assertThat(otherCluster.countKeys())
+                    .as("writes of the probe to another cluster")
+                    .isZero();
         }
         Value.Fields result = prober.end();
         List<String> summary = prober.summary();
@@ -123,8 +124,7 @@ final class AvailabilityIT {
 
     @Test
     @Order(1)
-    void preflight_reports_all_blockers_and_none_on_a_healthy_cluster()
-            throws Exception {
+    void preflight_reports_all_blockers_and_none_on_a_healthy_cluster() throws Exception {
         assertThat(preflight("3.6.14", "etcd")).isInstanceOf(Change.None.class);
         assertThat(preflight("3.5.31", "etcd"))
                 .isInstanceOfSatisfying(

@@ -138,7 +138,7 @@ final class EtcdClusterIT {
                     .isInstanceOfSatisfying(
                             Failure.class,
                             f -> {
-                                assertThat(f.why()).contains("authority that is not trusted");
+                                assertThat(f.why()).contains("untrusted CA");
                                 assertThat(f.help()).contains("cacert");
                             });
         }
@@ -146,8 +146,7 @@ final class EtcdClusterIT {
 
     @Test
     @Order(4)
-    void the_guard_allows_a_follower_but_not_the_leader_or_a_second_member()
-            throws Exception {
+    void the_guard_allows_a_follower_but_not_the_leader_or_a_second_member() throws Exception {
         ClusterState state = ClusterQuery.at(first(), MemberAccess.OF_MEMBERS);
         String leader = state.leader().map(MemberReport::host).orElseThrow();
         HostAccess follower =
@@ -173,7 +172,7 @@ final class EtcdClusterIT {
                             ClusterProblem.seen(
                                     ClusterHealthCheck.findings(
                                             ClusterQuery.at(follower, MemberAccess.OF_MEMBERS))))
-                    .contains(third.name() + ": etcd does not run on " + third.name());
+                    .contains(third.name() + ": etcd is not running on " + third.name());
         } finally {
             cluster.machine(third.name()).exec("systemctl start etcd");
         }
@@ -199,8 +198,7 @@ final class EtcdClusterIT {
     /** A member keeps the hash of a compaction until it restarts. */
     @Test
     @Order(6)
-    void data_is_compared_even_without_writes_since_a_compaction()
-            throws Exception {
+    void data_is_compared_even_without_writes_since_a_compaction() throws Exception {
         LabCluster etcd = cluster.lab().needCluster();
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
             rpc.put("a key", "again", EtcdClient.CALL);
@@ -251,7 +249,8 @@ final class EtcdClusterIT {
     /** Starts a single-member cluster in a separate unit on the first host. */
     private static void other(String... flags) throws Exception {
         others++;
-        String[] arguments = Stream.concat(Stream.of(other()), Stream.of(flags)).toArray(String[]::new);
+        String[] arguments =
+                Stream.concat(Stream.of(other()), Stream.of(flags)).toArray(String[]::new);
         assertThat(cluster.machine(first().name()).exec(OTHER, arguments).ok()).isTrue();
     }
 
@@ -307,7 +306,7 @@ final class EtcdClusterIT {
         assertQueryable();
         assertThat(CertificateExpiryCheck.expiring(first(), unit(other()), Duration.ofDays(30)))
                 .hasSize(3)
-                .allSatisfy(one -> assertThat(one).contains("runs out at"));
+                .allSatisfy(one -> assertThat(one).contains("expires at"));
     }
 
     @Test

@@ -117,7 +117,8 @@ final class EtcdModulesIT {
 
     @Test
     @Order(2)
-    void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path folder) throws Exception {
+    void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path folder)
+            throws Exception {
         SnapshotArguments args =
                 new SnapshotArguments(
                         folder.resolve("kept"),
@@ -210,8 +211,8 @@ final class EtcdModulesIT {
 
     @Test
     @Order(7)
-    void snapshot_and_verify_fail_while_the_data_of_one_member_differs(
-            @TempDir Path folder) throws Exception {
+    void snapshot_and_verify_fail_while_the_data_of_one_member_differs(@TempDir Path folder)
+            throws Exception {
         try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
             rpc.put("honey", "as sweet as ever", EtcdClient.CALL);
         }

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A recording of a manual downgrade from 3.5.33 to 3.4.45: the members' responses, systemd properties and files at each step. */
+/**
+ * A recording of a manual downgrade from 3.5.33 to 3.4.45: the members' responses, systemd
+ * properties and files at each step.
+ */
 public final class Trace34 {
     public static final List<String> HOSTS = List.of("h1", "h2", "h3");
 
@@ -84,7 +87,8 @@ public final class Trace34 {
     /** The cluster state that querying every host would return. */
     public ClusterState cluster() {
         List<ListedMember> members = members();
-        return new ClusterState(HOSTS.stream().map(host -> report(host, members)).toList(), Map.of());
+        return new ClusterState(
+                HOSTS.stream().map(host -> report(host, members)).toList(), Map.of());
     }
 
     private MemberReport report(String host, List<ListedMember> members) {
@@ -101,8 +105,8 @@ public final class Trace34 {
             return new MemberReport.Silent(
                     host,
                     MemberReason.NOT_RUNNING,
-                    "etcd does not run on " + host,
-                    "see why: systemctl status etcd");
+                    "etcd is not running on " + host,
+                    "check: systemctl status etcd");
         }
         return new MemberReport.Answered(
                 host,

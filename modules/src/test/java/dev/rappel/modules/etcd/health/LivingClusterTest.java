@@ -71,7 +71,7 @@ final class LivingClusterTest {
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
                 .isEqualTo(
                         "the cluster: still serving, 2 of 3 voters are healthy;"
-                                + " h1: etcd does not run on h1");
+                                + " h1: etcd is not running on h1");
     }
 
     /** A member that answers, but knows no leader, nor who has a vote. */

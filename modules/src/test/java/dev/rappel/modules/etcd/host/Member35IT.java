@@ -99,7 +99,7 @@ final class Member35IT {
         try (EtcdClient rpc = MemberConnector.open(host, access)) {
             rpc.downgrade(action, target, Duration.ofSeconds(2));
         } catch (Failure timeout) {
-            assertThat(timeout.why()).contains("no answer in time");
+            assertThat(timeout.why()).contains("timed out");
         }
     }
 

@@ -53,7 +53,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Reads, reconfigures, restarts, breaks and rolls back a real member in each configuration style. */
+/**
+ * Reads, reconfigures, restarts, breaks and rolls back a real member in each configuration style.
+ */
 @LabTest
 @Tag("modules")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -211,7 +213,9 @@ final class MemberModulesIT {
         }
     }
 
-    /** Such a member serves reads, but continuing the roll would leave the cluster rejecting writes. */
+    /**
+     * Such a member serves reads, but continuing the roll would leave the cluster rejecting writes.
+     */
     @Test
     void a_start_fails_when_the_data_exceeds_the_quota() throws Exception {
         boot(ConfigStyle.FLAGS);
@@ -299,8 +303,7 @@ final class MemberModulesIT {
 
     /** For example, kube-apiserver and flanneld may require the local member. */
     @Test
-    void dependent_units_are_restarted_even_after_a_failed_start()
-            throws Exception {
+    void dependent_units_are_restarted_even_after_a_failed_start() throws Exception {
         var _ =
                 host.run(
                         Script.of(
