@@ -10,10 +10,14 @@ import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /** Validates new certificates before any of them is installed. */
 final class NewCertificateCheck {
@@ -262,8 +266,8 @@ final class NewCertificateCheck {
         for (RenewedMember other : members) {
             List<String> common = listed(other, "peer-cert-allowed-cn");
             List<String> hosts = listed(other, "peer-cert-allowed-hostname");
-            String subject = leaf.getSubjectX500Principal().getName().replace("\\", "");
-            if ((!common.isEmpty() && common.stream().noneMatch(n -> subject.contains("CN=" + n)))
+
+            if ((!common.isEmpty() && !common.contains(commonName(leaf.getSubjectX500Principal())))
                     || (!hosts.isEmpty()
                             && hosts.stream().noneMatch(CertificateNames.of(leaf)::has))) {
                 add(
@@ -289,5 +293,14 @@ final class NewCertificateCheck {
 
     private void add(RenewedMember member, String seen, String help) {
         found.add(new ClusterProblem(member.now().host(), seen, help));
+    }
+
+    /** The common name as Go reads it: the last CN of the subject, or empty. */
+    static String commonName(X500Principal subject) {
+        return Arrays.stream(X500Name.getInstance(subject.getEncoded()).getRDNs())
+                .flatMap(rdn -> Arrays.stream(rdn.getTypesAndValues()))
+                .filter(attribute -> attribute.getType().equals(BCStyle.CN))
+                .map(attribute -> attribute.getValue().toString())
+                .reduce("", (_, last) -> last);
     }
 }
