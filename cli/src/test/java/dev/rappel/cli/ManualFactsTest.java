@@ -22,7 +22,8 @@ import picocli.CommandLine;
 
 /** Names and messages in the manual, compared with what the product has and prints. */
 final class ManualFactsTest {
-    private static final List<String> SOURCES = List.of("engine", "modules", "lab", "cli");
+    private static final List<String> SOURCES =
+            List.of("engine", "modules", "lab", "cli", "e2e", "testkit");
     private static final Pattern SHIPPED =
             Pattern.compile("(?<![/.\\w])etcd-[a-z][a-z0-9.-]*\\.(?:yml|ini)");
     private static final Pattern VARIABLE = Pattern.compile("\\betcd_[a-z_]+");

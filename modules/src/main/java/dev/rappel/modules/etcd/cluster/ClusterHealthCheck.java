@@ -21,10 +21,6 @@ public final class ClusterHealthCheck {
      */
     static final long CLOSE = 1_000;
 
-    /** Help for a member whose data is lost or corrupt. */
-    static final String REPLACE =
-            "replace that member, because its data cannot be repaired: etcdctl member remove, empty its data directory, etcdctl member add";
-
     private static final String CLUSTER = "the cluster";
 
     private ClusterHealthCheck() {}
@@ -33,11 +29,11 @@ public final class ClusterHealthCheck {
      * Returns help for a member with corrupt data. No playbook runs while such a member exists, so
      * a downgrade must be cancelled manually.
      */
-    public static String replace(ClusterState state) {
+    public static String replace(ClusterState state, String memberId) {
         return downgrade(state)
                         .map(_ -> "cancel the downgrade first: etcdctl downgrade cancel; then ")
                         .orElse("")
-                + REPLACE;
+                + replace(memberId);
     }
 
     /** Returns all problems of the cluster; empty if it is healthy. */
@@ -365,9 +361,21 @@ public final class ClusterHealthCheck {
                                     case "NOSPACE" ->
                                             "reclaim space and disarm the alarm: etcd-defrag.yml; or, if quota-backend-bytes is too small, raise it and run etcd-rolling-restart.yml, then etcdctl alarm disarm";
                                     case MemberAlarm.CORRUPT ->
-                                            replace(state) + "; only then etcdctl alarm disarm";
+                                            replace(
+                                                            state,
+                                                            alarm.member() == 0
+                                                                    ? "ID"
+                                                                    : MemberStatus.hex(
+                                                                            alarm.member()))
+                                                    + "; only then etcdctl alarm disarm";
                                     default -> "find the cause, then etcdctl alarm disarm";
                                 }))
                 .toList();
+    }
+
+    /** Help for a member whose data is lost or corrupt. */
+    static String replace(String memberId) {
+        return "replace that member, because its data cannot be repaired: etcdctl member remove %s, empty its data directory, etcdctl member add"
+                .formatted(memberId);
     }
 }

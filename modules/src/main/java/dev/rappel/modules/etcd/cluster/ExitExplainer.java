@@ -55,7 +55,8 @@ enum ExitExplainer {
      */
     LOST_DATA(
             "has already been bootstrapped|raft log corrupted, truncated, or lost",
-            "it has lost its data but is still in the member list: " + ClusterHealthCheck.REPLACE);
+            "it has lost its data but is still in the member list: "
+                    + ClusterHealthCheck.replace("ID"));
 
     private final Pattern pattern;
     private final String help;

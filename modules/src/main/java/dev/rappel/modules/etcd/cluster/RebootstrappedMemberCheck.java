@@ -51,9 +51,6 @@ final class RebootstrappedMemberCheck {
                 alone.host(),
                 "lost its data and formed a cluster of its own; the others still list it as "
                         + ClusterHealthCheck.named(before),
-                ClusterHealthCheck.replace(state)
-                        .replace(
-                                "etcdctl member remove",
-                                "etcdctl member remove " + MemberStatus.hex(before.id())));
+                ClusterHealthCheck.replace(state, MemberStatus.hex(before.id())));
     }
 }

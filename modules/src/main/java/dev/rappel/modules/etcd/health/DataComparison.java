@@ -245,7 +245,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                                         + " at revision "
                                         + revision,
                                 majority
-                                        ? ClusterHealthCheck.replace(cluster)
+                                        ? ClusterHealthCheck.replace(cluster, "ID")
                                         : "find out which member is right, and replace the others"));
             }
         }
