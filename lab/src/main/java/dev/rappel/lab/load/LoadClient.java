@@ -36,7 +36,7 @@ public final class LoadClient implements AutoCloseable {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> workers = new ArrayList<>();
     private final List<Thread> watchers = new ArrayList<>();
-    private final AtomicReference<@Nullable RuntimeException> broken = new AtomicReference<>();
+    private final AtomicReference<@Nullable Throwable> broken = new AtomicReference<>();
     private @Nullable LoadReport report;
 
     private LoadClient(LoadRunContext run, ClusterChannel cluster, List<EndpointChannel> channels) {
@@ -155,7 +155,7 @@ public final class LoadClient implements AutoCloseable {
             for (Thread worker : workers) {
                 worker.join();
             }
-            RuntimeException error = broken.get();
+            Throwable error = broken.get();
             if (error != null) {
                 throw new IllegalStateException("a load client thread failed", error);
             }
@@ -210,6 +210,7 @@ public final class LoadClient implements AutoCloseable {
     private Thread thread(String name, Work work) {
         return Thread.ofVirtual()
                 .name(name)
+                .uncaughtExceptionHandler((_, error) -> broken.compareAndSet(null, error))
                 .start(() -> {
                     try {
                         work.run();
