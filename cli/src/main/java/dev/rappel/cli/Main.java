@@ -7,7 +7,6 @@ import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code rappel} command. */
@@ -36,7 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "Environment: RAPPEL_STATE  directory for run journals (default: ~/.local/state/rappel)",
             "             RAPPEL_CACHE  cache directory (default: ~/.cache/rappel)"
         })
-public final class Main implements Callable<Integer> {
+public final class Main implements Callable<Integer>, SignalHandling.Source {
     /** The subcommands, in the order of the help output. */
     private static final List<Class<?>> COMMANDS =
             List.of(
@@ -68,7 +66,8 @@ public final class Main implements Callable<Integer> {
         this.signals = signals;
     }
 
-    SignalHandling interruption() {
+    @Override
+    public SignalHandling signals() {
         return signals;
     }
 
@@ -140,7 +139,7 @@ public final class Main implements Callable<Integer> {
                         (e, command, parsed) -> reportFailure(e, command.getErr()))
                 // `-e @FILE` and `-l @FILE` are handled by the options themselves.
                 .setExpandAtFiles(false)
-                .registerConverter(Path.class, Main::path)
+                .registerConverter(Path.class, new PathConverter())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true);
         enablePassThrough(commandLine);
@@ -154,20 +153,6 @@ public final class Main implements Callable<Integer> {
     private static void enablePassThrough(CommandLine command) {
         command.setStopAtPositional(command.getCommand() instanceof PassThroughCommand);
         command.getSubcommands().values().forEach(Main::enablePassThrough);
-    }
-
-    static Path path(String text) {
-        if (text.isBlank()) {
-            throw new TypeConversionException("a path cannot be empty");
-        }
-        try {
-            return Path.of(text);
-        } catch (InvalidPathException e) {
-            throw new TypeConversionException(
-                    "`"
-                            + text
-                            + "` contains characters that the current locale cannot encode; run with LC_ALL=C.UTF-8");
-        }
     }
 
     private static int reportUsageError(ParameterException e) {

@@ -134,8 +134,8 @@ final class PlanAndRun {
     }
 
     private SignalHandling interruption() {
-        return spec.root().userObject() instanceof Main main
-                ? main.interruption()
+        return spec.root().userObject() instanceof SignalHandling.Source root
+                ? root.signals()
                 : SignalHandling.none();
     }
 

@@ -22,7 +22,7 @@ final class PlaybookFinder implements ITypeConverter<Path> {
 
     @Override
     public Path convert(String argument) {
-        Path path = Main.path(argument);
+        Path path = new PathConverter().convert(argument);
         // A directory of the same name, such as an inventory, must not hide a shipped playbook.
         if (path.getNameCount() != 1 || path.isAbsolute() || Files.isRegularFile(path)) {
             return path;

@@ -119,4 +119,9 @@ final class SignalHandling {
         });
         return (changes.isEmpty() ? ExitCode.INTERRUPTED : ExitCode.NEEDS_A_PERSON).number();
     }
+
+    /** Implemented by the root command, which installs the signal handlers. */
+    interface Source {
+        SignalHandling signals();
+    }
 }

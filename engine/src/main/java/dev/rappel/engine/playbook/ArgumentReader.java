@@ -299,7 +299,7 @@ final class ArgumentReader {
             unknown = unknown.help(instead.get());
         } else if (question.isPresent()) {
             unknown = unknown.help(question.get());
-        } else if (TaskReader.WORDS.contains(name.text())) {
+        } else if (TaskKeywords.ALL.contains(name.text())) {
             unknown =
                     unknown.help(
                             "`"

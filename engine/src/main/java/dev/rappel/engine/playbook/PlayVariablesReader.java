@@ -7,7 +7,6 @@ import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
-import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
@@ -155,7 +154,7 @@ final class PlayVariablesReader {
                     read.stream().map(v -> guarded(v.name(), v.value(), v.span())).toList();
             variables.stream()
                     .filter(v -> secrets.contains(v.name()))
-                    .forEach(v -> hideValue(v.span()));
+                    .forEach(v -> ScopeBuilder.hideValue(v.span()));
             layers.add(
                     VariableLayers.Layer.of(
                             new VariableOrigin(VariableOrigin.Kind.PLAY_FILE, f.toString()),
@@ -175,28 +174,5 @@ final class PlayVariablesReader {
     private InventoryVariable guarded(String name, Value value, SourceSpan span) {
         boolean secret = secrets.contains(name) && !(value instanceof Value.Secret);
         return new InventoryVariable(name, secret ? new Value.Secret(value) : value, span);
-    }
-
-    /**
-     * Masks a variable's value in the source: the rest of its line and the indented lines below it.
-     */
-    static void hideValue(SourceSpan name) {
-        SourceText source = name.source();
-        int line = name.line();
-        int indent = indent(source.lineText(line));
-        source.hide(
-                name.end(),
-                Math.max(name.end(), source.lineStart(line) + source.lineText(line).length()));
-        for (int next = line + 1; next <= source.lineCount(); next++) {
-            String below = source.lineText(next);
-            if (!below.isBlank() && indent(below) <= indent) {
-                return;
-            }
-            source.hide(source.lineStart(next), source.lineStart(next) + below.length());
-        }
-    }
-
-    private static int indent(String line) {
-        return line.length() - line.stripLeading().length();
     }
 }

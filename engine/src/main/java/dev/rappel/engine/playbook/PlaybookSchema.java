@@ -129,7 +129,7 @@ public final class PlaybookSchema {
                 .putObject("items")
                 .put("$ref", "#/definitions/task");
         definitions.set("play", play);
-        ObjectNode task = words(TaskReader.WORDS, TASK);
+        ObjectNode task = words(TaskKeywords.ALL, TASK);
         ObjectNode properties = (ObjectNode) task.get("properties");
         ObjectNode ansible = task.putObject("patternProperties");
         for (ModuleSpec<?> module : modules.all()) {

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.NodeDecoder;
 import dev.rappel.engine.value.TypeNames;
@@ -54,7 +55,7 @@ final class ScopeBuilder {
         types.merge(variable.name(), type(variable), TypeInference::join);
         places.putIfAbsent(variable.name(), variable.span());
         if (secrets.contains(variable.name())) {
-            PlayVariablesReader.hideValue(variable.span());
+            hideValue(variable.span());
         }
     }
 
@@ -134,5 +135,28 @@ final class ScopeBuilder {
                 declared.add(
                         new NameScope.Declared(name, type, Optional.ofNullable(places.get(name)))));
         return NameScope.empty().with(declared);
+    }
+
+    /**
+     * Masks a variable's value in the source: the rest of its line and the indented lines below it.
+     */
+    static void hideValue(SourceSpan name) {
+        SourceText source = name.source();
+        int line = name.line();
+        int indent = indent(source.lineText(line));
+        source.hide(
+                name.end(),
+                Math.max(name.end(), source.lineStart(line) + source.lineText(line).length()));
+        for (int next = line + 1; next <= source.lineCount(); next++) {
+            String below = source.lineText(next);
+            if (!below.isBlank() && indent(below) <= indent) {
+                return;
+            }
+            source.hide(source.lineStart(next), source.lineStart(next) + below.length());
+        }
+    }
+
+    private static int indent(String line) {
+        return line.length() - line.stripLeading().length();
     }
 }

@@ -26,23 +26,6 @@ import java.util.Set;
 
 /** Reads the tasks of one play. */
 final class TaskReader {
-    static final List<String> WORDS =
-            List.of(
-                    "name",
-                    "when",
-                    "register",
-                    "until",
-                    "retries",
-                    "delay",
-                    "loop",
-                    "run_once",
-                    "delegate_to",
-                    "become",
-                    "become_user",
-                    "vars",
-                    "tags",
-                    "include_tasks",
-                    "import_tasks");
 
     private static final int MAX_RETRIES = 1_000_000;
 
@@ -169,7 +152,7 @@ final class TaskReader {
         List<NameScope.Declared> local = new ArrayList<>(found.names());
         NameScope scope = localNames.scope(local);
         Optional<TemplatedValue> loop = node.entry("loop").flatMap(e -> loop(e.value(), scope));
-        if (loops(node)) {
+        if (TaskKeywords.loops(node)) {
             ValueType element = loop.map(this::element).orElse(ValueType.Simple.ANY);
             local.add(new NameScope.Declared(BuiltInNames.ITEM, element, Optional.empty()));
         }
@@ -214,7 +197,7 @@ final class TaskReader {
     private List<NameScope.Declared> ownResult(
             YamlNode.Mapping node, Given given, List<NameScope.Declared> local) {
         List<NameScope.Declared> names = new ArrayList<>(local);
-        if (loops(node)) {
+        if (TaskKeywords.loops(node)) {
             ValueType iterationResult =
                     given.module()
                             .<ValueType>map(m -> m.spec().resultType())
@@ -228,16 +211,6 @@ final class TaskReader {
                                             n.text(), iterationResult, Optional.of(n.span()))));
         }
         return names;
-    }
-
-    /**
-     * Whether the task loops. Unsupported {@code with_*} keywords count, to avoid follow-up errors
-     * about {@code item}.
-     */
-    static boolean loops(YamlNode.Mapping task) {
-        return task.entries().stream()
-                .map(e -> e.key().text())
-                .anyMatch(w -> w.equals("loop") || w.startsWith("with_"));
     }
 
     /**
@@ -322,7 +295,8 @@ final class TaskReader {
         boolean hasUnknownKey = false;
         for (YamlNode.Entry entry : task.entries()) {
             String word = Modules.plainName(entry.key().text());
-            if (WORDS.contains(word) || AnsibleKeywordHints.saysWhatHappensAnyway(entry)) {
+            if (TaskKeywords.ALL.contains(word)
+                    || AnsibleKeywordHints.saysWhatHappensAnyway(entry)) {
                 continue;
             }
             Optional<ModuleSpec<?>> module = modules.find(word);
@@ -381,9 +355,9 @@ final class TaskReader {
             return;
         }
         boolean isModule =
-                DidYouMean.closest(word, WORDS).isEmpty()
+                DidYouMean.closest(word, TaskKeywords.ALL).isEmpty()
                         && (entry.value() instanceof YamlNode.Mapping || word.contains("."));
-        List<String> known = new ArrayList<>(isModule ? List.of() : WORDS);
+        List<String> known = new ArrayList<>(isModule ? List.of() : TaskKeywords.ALL);
         known.addAll(modules.names());
         Diagnostic unknown =
                 isModule

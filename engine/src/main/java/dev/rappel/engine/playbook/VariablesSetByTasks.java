@@ -66,7 +66,7 @@ final class VariablesSetByTasks {
     private void add(YamlNode.Mapping task, int number) {
         Optional<ModuleSpec<?>> module = Optional.empty();
         for (YamlNode.Entry entry : task.entries()) {
-            if (TaskReader.WORDS.contains(entry.key().text())) {
+            if (TaskKeywords.ALL.contains(entry.key().text())) {
                 continue;
             }
             Optional<ModuleSpec<?>> found = modules.find(entry.key().text());
@@ -89,7 +89,7 @@ final class VariablesSetByTasks {
         }
         ValueType result =
                 module.<ValueType>map(ModuleSpec::resultType).orElse(ValueType.Simple.ANY);
-        ValueType registered = TaskReader.loops(task) ? inLoop(result) : result;
+        ValueType registered = TaskKeywords.loops(task) ? inLoop(result) : result;
         task.entry("register")
                 .map(YamlNode.Entry::value)
                 .filter(YamlNode.Scalar.class::isInstance)
