@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -12,6 +13,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
@@ -25,8 +27,32 @@ import java.util.Set;
 
 /** Stages or installs the binaries of an etcd release on a host. */
 public final class BinaryModule implements Module<BinaryArguments, BinaryState> {
-    /** The staging directory, with one subdirectory per version. */
-    static final String FOLDER = "/var/lib/rappel/etcd";
+    public static final ModuleSpec<BinaryArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.binary",
+                            BinaryArguments.class,
+                            """
+                            Stages or installs etcd, etcdctl and etcdutl from a release. The binaries are \
+                            uploaded, verified by checksum and test-run on the host before anything is \
+                            replaced. Each is replaced by an atomic rename, and the old one is kept next to \
+                            it, such as `etcd.3.7.1`. A missing etcdutl is installed next to etcd, except in \
+                            a downgrade. The member keeps running the old binary until `etcd.start`.\
+                            """,
+                            """
+                            - name: etcd 3.6.14 is installed
+                              etcd.binary:
+                                version: 3.6.14
+                                archive: etcd-v3.6.14-linux-amd64.tar.gz
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "path", ValueType.Simple.TEXT, "The path of the etcd binary."),
+                            new DeclaredOutput(
+                                    "installed", ValueType.Simple.TEXT, "The installed version."),
+                            new DeclaredOutput(
+                                    "shared",
+                                    new ValueType.Items(ValueType.Simple.TEXT),
+                                    "Other units that run the same binary."));
 
     /** Declares that the binaries of a version are staged on the host. */
     private record Staged(String version) implements Effect {}
@@ -43,7 +69,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
 
     @Override
     public ModuleSpec<BinaryArguments> spec() {
-        return MemberModuleSpecs.BINARY;
+        return SPEC;
     }
 
     @Override
@@ -70,7 +96,10 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     private ProgramReplacement programs(DiscoveredMember member) {
-        return member.supervisor().programs(releases);
+        return switch (member.supervisor()) {
+            case SystemdUnit _ -> new BinaryReplacement(releases);
+            case StaticPod _ -> new ImageReplacement();
+        };
     }
 
     static String plain(VersionNumber version) {

@@ -233,6 +233,6 @@ final class BinaryReplacement implements ProgramReplacement {
     }
 
     private static String folder(BinaryState state) {
-        return BinaryModule.FOLDER + "/" + state.version();
+        return MemberScripts.STAGING_DIRECTORY + "/" + state.version();
     }
 }

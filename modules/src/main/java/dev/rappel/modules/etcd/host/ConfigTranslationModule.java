@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -12,6 +13,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
@@ -31,8 +33,31 @@ import net.schmizz.sshj.common.Message;
 /** Translates a member's configuration for an adjacent minor version. */
 public final class ConfigTranslationModule
         implements Module<ConfigTranslationArguments, DiscoveredMember> {
+    public static final ModuleSpec<ConfigTranslationArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.config",
+                            ConfigTranslationArguments.class,
+                            """
+                            Translates the member's configuration for another minor version: unit, drop-ins, \
+                            EnvironmentFile and configuration file. Renames options, removes those that the \
+                            target version does not support, and sets changed defaults explicitly. Refuses \
+                            if dropping an option would be harmful. If the new binary is staged on the host, \
+                            it validates the result.\
+                            """,
+                            """
+                            - name: Translate the configuration for 3.6
+                              etcd.config:
+                                from: 3.7
+                                to: 3.6.14
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "config_file",
+                                    ValueType.Simple.TEXT,
+                                    "The member's configuration file; empty if it uses none."));
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final String NOTES = BinaryModule.FOLDER + "/config/";
+    private static final String NOTES = MemberScripts.STAGING_DIRECTORY + "/config/";
     private final MemberDiscovery discovery;
 
     ConfigTranslationModule(ProgramVersionCache digests) {
@@ -41,7 +66,7 @@ public final class ConfigTranslationModule
 
     @Override
     public ModuleSpec<ConfigTranslationArguments> spec() {
-        return MemberModuleSpecs.CONFIG;
+        return SPEC;
     }
 
     @Override
@@ -107,7 +132,7 @@ public final class ConfigTranslationModule
         acts.add(
                 ConfigFileInstaller.check(
                         call.args().to().toString(),
-                        BinaryModule.FOLDER + "/" + version,
+                        MemberScripts.STAGING_DIRECTORY + "/" + version,
                         translation));
         boolean begun = PreviousMinorConfig.isUnderWay(member, from.get());
         for (FileChange file : translation.files()) {

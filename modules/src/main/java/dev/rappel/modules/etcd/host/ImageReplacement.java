@@ -61,8 +61,8 @@ final class ImageReplacement implements ProgramReplacement {
         List<Step> steps = new ArrayList<>();
         String archive = "";
         if (call.contents().get("image_archive") instanceof FileContent.Local local) {
-            archive = BinaryModule.FOLDER + "/image.tar";
-            steps.add(MemberScripts.run("folder.sh", TIMEOUT, BinaryModule.FOLDER));
+            archive = MemberScripts.STAGING_DIRECTORY + "/image.tar";
+            steps.add(MemberScripts.run("folder.sh", TIMEOUT, MemberScripts.STAGING_DIRECTORY));
             steps.add(new Step.Put(new Upload(local, archive, "600", Optional.of("root:root"))));
         }
         steps.add(MemberScripts.pod("image.sh", TIMEOUT, image, archive));

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.LocalFileDigest;
-import dev.rappel.engine.module.UserCacheFolder;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -32,7 +31,7 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
 
     /** Returns the binaries of an archive, extracting them unless they are cached. */
     static LocalRelease of(FileContent.Local archive) throws Failure {
-        return of(archive, cache());
+        return of(archive, ProgramVersionCache.cacheDirectory());
     }
 
     static LocalRelease of(FileContent.Local archive, Path cache) throws Failure {
@@ -61,7 +60,7 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
 
     /** Returns the path to which {@link #of} extracts a binary. */
     static Path place(FileContent.Local archive, String name) {
-        return cache().resolve(archive.sha256()).resolve(name);
+        return ProgramVersionCache.cacheDirectory().resolve(archive.sha256()).resolve(name);
     }
 
     private static void unpack(FileContent.Local archive, Path cache, Path directory)
@@ -98,9 +97,5 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
         return Failure.of(Failure.Kind.INVALID, archive + " is not an etcd release")
                 .why(why)
                 .help("use the official etcd-v….tar.gz");
-    }
-
-    static Path cache() {
-        return UserCacheFolder.ofThisUser().resolve("programs");
     }
 }

@@ -27,13 +27,14 @@ public final class MemberModules {
     public List<ModuleRegistration> modules() {
         return List.of(
                 new ModuleRegistration(
-                        MemberModuleSpecs.BINARY,
+                        BinaryModule.SPEC,
                         () -> new BinaryModule(caches().digests(), caches().releases())),
                 new ModuleRegistration(
-                        MemberModuleSpecs.CONFIG,
+                        ConfigTranslationModule.SPEC,
                         () -> new ConfigTranslationModule(caches().digests())),
                 new ModuleRegistration(
-                        MemberModuleSpecs.START, () -> new MemberRestartModule(caches().digests())),
+                        MemberRestartModule.SPEC,
+                        () -> new MemberRestartModule(caches().digests())),
                 new ModuleRegistration(
                         MemberStopModule.SPEC, () -> new MemberStopModule(caches().digests())),
                 new ModuleRegistration(

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
@@ -15,6 +16,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
@@ -44,6 +46,36 @@ import java.util.function.Predicate;
  * serving.
  */
 public final class MemberRestartModule implements Module<MemberRestartArguments, RestartNeed> {
+    public static final ModuleSpec<MemberRestartArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.start",
+                            MemberRestartArguments.class,
+                            """
+                            Ensures that the member is serving with the binary and configuration on disk. \
+                            Restarts it only if either has changed, and starts it if it is stopped. Right \
+                            before the stop, the guard checks that the cluster keeps its quorum and \
+                            transfers leadership. If the new process does not serve, the reason is read from \
+                            its journal. Services that require the member are stopped with it and started \
+                            again before the task ends.\
+                            """,
+                            """
+                            - name: Restart the member if it has changed
+                              etcd.start:
+                                deadline: 5m
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "version", ValueType.Simple.TEXT, "The running version."),
+                            new DeclaredOutput(
+                                    "fresh",
+                                    ValueType.Simple.BOOL,
+                                    "Whether the member is running with the binary and configuration that are on disk."),
+                            new DeclaredOutput(
+                                    "hindrance",
+                                    ValueType.Simple.TEXT,
+                                    "Why the member must not be restarted with the files on disk; empty if a restart is safe or not needed."),
+                            new DeclaredOutput(
+                                    "pid", ValueType.Simple.WHOLE, "The member's process ID."));
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -56,7 +88,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
 
     @Override
     public ModuleSpec<MemberRestartArguments> spec() {
-        return MemberModuleSpecs.START;
+        return SPEC;
     }
 
     @Override

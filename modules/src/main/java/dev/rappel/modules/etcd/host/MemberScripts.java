@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Creates steps from this package's scripts, and runs steps on a host. */
 public final class MemberScripts {
+    /** The staging directory, with one subdirectory per version. */
+    static final String STAGING_DIRECTORY = "/var/lib/rappel/etcd";
+
     private MemberScripts() {}
 
     /** Returns a step that runs a script resource of this package. */

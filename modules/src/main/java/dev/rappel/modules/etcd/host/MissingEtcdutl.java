@@ -49,7 +49,7 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
     }
 
     Act install() {
-        String staged = BinaryModule.FOLDER + "/" + version + "/" + NAME;
+        String staged = MemberScripts.STAGING_DIRECTORY + "/" + version + "/" + NAME;
         return Act.quiet(
                         Act.Kind.CREATE,
                         path,

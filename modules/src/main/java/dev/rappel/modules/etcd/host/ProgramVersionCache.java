@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.host;
 
+import dev.rappel.engine.module.UserCacheFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ public final class ProgramVersionCache {
 
     /** Loads the current user's persistent cache, ignoring unreadable entries. */
     static ProgramVersionCache kept() {
-        return kept(LocalRelease.cache().resolve("sums"), Instant.now());
+        return kept(cacheDirectory().resolve("sums"), Instant.now());
     }
 
     static ProgramVersionCache kept(Path file, Instant now) {
@@ -128,5 +129,10 @@ public final class ProgramVersionCache {
         } catch (IOException _) {
             // The binary will be hashed again next time.
         }
+    }
+
+    /** The local directory for unpacked binaries and their digests. */
+    static Path cacheDirectory() {
+        return UserCacheFolder.ofThisUser().resolve("programs");
     }
 }

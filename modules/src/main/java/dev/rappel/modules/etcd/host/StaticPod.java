@@ -90,9 +90,4 @@ final class StaticPod implements Supervisor {
     public List<Step> beforeEdit(DiscoveredMember member) {
         return List.of(MemberScripts.pod("draft.sh", MARGIN, member.property("Manifest")));
     }
-
-    @Override
-    public ProgramReplacement programs(LocalReleaseCache releases) {
-        return new ImageReplacement();
-    }
 }

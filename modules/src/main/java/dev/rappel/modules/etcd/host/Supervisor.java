@@ -10,7 +10,7 @@ import java.util.Optional;
  * The process manager of a member: systemd or the kubelet. Modules change a member only through
  * this interface, so they need not know which one it is.
  */
-interface Supervisor {
+sealed interface Supervisor permits SystemdUnit, StaticPod {
     /** Returns why this supervisor cannot manage the member now. */
     Optional<HostProblem> refusal(DiscoveredMember member);
 
@@ -46,7 +46,4 @@ interface Supervisor {
 
     /** Returns the steps to run before the configuration is edited. */
     List<Step> beforeEdit(DiscoveredMember member);
-
-    /** Returns the strategy for changing the member's etcd version. */
-    ProgramReplacement programs(LocalReleaseCache releases);
 }

@@ -85,9 +85,4 @@ final class SystemdUnit implements Supervisor {
     public List<Step> beforeEdit(DiscoveredMember member) {
         return List.of();
     }
-
-    @Override
-    public ProgramReplacement programs(LocalReleaseCache releases) {
-        return new BinaryReplacement(releases);
-    }
 }

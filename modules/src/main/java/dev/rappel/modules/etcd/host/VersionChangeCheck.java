@@ -57,7 +57,7 @@ public final class VersionChangeCheck {
                 || !isReady(
                         member,
                         to)) { // in a patch update the target release is unknown here, so assume an
-                               // upload
+            // upload
             checkBinarySpace(member, found);
         }
         return found;
@@ -131,7 +131,7 @@ public final class VersionChangeCheck {
                                         + directory
                                         + ", where new ones are staged: its file system is mounted with noexec",
                                 "remount it with exec, or mount a file system with exec at "
-                                        + BinaryModule.FOLDER));
+                                        + MemberScripts.STAGING_DIRECTORY));
     }
 
     /**
