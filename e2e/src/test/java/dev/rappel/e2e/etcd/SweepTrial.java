@@ -29,7 +29,8 @@ final class SweepTrial {
 
     private static final int WRITES_PER_SECOND = 10;
     private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(30);
-    private static final int STALE = 5;
+    private static final int REFUSED = 4;
+private static final int STALE = 5;
 
     private final TestSite site;
     private final SweepScenario scenario;
@@ -39,6 +40,9 @@ final class SweepTrial {
     private final List<String> notes = new ArrayList<>();
     private List<JsonNode> lastRunEvents = List.of();
     private int interruptions;
+
+/** False where the playbook is rightly refused in the end, so that there is no end state to check. */
+private boolean completed = true;
 
     /** The run whose end state is expected: the playbook's, or its rollback. */
     private List<String> intended;
@@ -98,7 +102,7 @@ final class SweepTrial {
                                         report.lost().size(), report.writes().ok())
                                 .isEqualTo(LoadReport.Verdict.KEPT));
         checks.quorum();
-        if (checks.findings().isEmpty()) {
+        if (completed && checks.findings().isEmpty()) {
             checks.verify(
                     "end state", intended.equals(original) ? stage.done() : stage.rolledBack());
             checks.secondPlan(intended);
@@ -119,7 +123,10 @@ final class SweepTrial {
                         throw new IllegalArgumentException("not a slip: " + slip);
             }
         }
-        if (!slips.getLast().completesPlaybook()) {
+        if (scenario.has(Trait.OUTAGE) && slips.contains(SweepMove.ONE_HOST)) {
+// The limited restore has created a cluster of one. It serves, so it must not be overwritten.
+assertThat(operator.run(intended).exit()).as("exit code of the second restore").isEqualTo(REFUSED); completed = false;
+} else if (!slips.getLast().completesPlaybook()) {
             succeed(intended);
         }
     }
