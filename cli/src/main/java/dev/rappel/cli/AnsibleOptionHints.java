@@ -12,11 +12,11 @@ final class AnsibleOptionHints {
      *
      * @param unmatched the arguments that matched no command or option
      */
-    static Optional<String> instead(List<String> unmatched) {
-        return unmatched.stream().findFirst().flatMap(AnsibleOptionHints::instead);
+    static Optional<String> hintFor(List<String> unmatched) {
+        return unmatched.stream().findFirst().flatMap(AnsibleOptionHints::hintFor);
     }
 
-    private static Optional<String> instead(String argument) {
+    private static Optional<String> hintFor(String argument) {
         String option = argument.replaceFirst("=.*", "");
         return Optional.ofNullable(
                 switch (option) {

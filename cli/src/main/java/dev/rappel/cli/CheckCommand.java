@@ -76,7 +76,7 @@ final class CheckCommand implements Callable<Integer> {
         DelegatedHosts _ = DelegatedHosts.of(loaded.playbooks(), inventory, loaded.problems());
         KnownSecrets secrets = new KnownSecrets();
         CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
-        OfflineTaskCheck.wrong(loaded.playbooks(), calls, inventory, secrets)
+        OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory, secrets)
                 .forEach(loaded.problems()::add);
     }
 

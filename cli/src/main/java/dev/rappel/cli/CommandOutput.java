@@ -65,23 +65,23 @@ record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecret
 
     /** The body of a command, which returns its exit code. */
     interface Work {
-        int done() throws Failure, InterruptedException;
+        int run() throws Failure, InterruptedException;
     }
 
     /**
      * Runs the command. With {@code --json}, a failure is also printed to standard output as an
      * event.
      */
-    int telling(Work work) throws Failure, InterruptedException {
-        return telling(work, List::of);
+    int reportingFailures(Work work) throws Failure, InterruptedException {
+        return reportingFailures(work, List::of);
     }
 
     /**
      * @param next the commands to suggest if the command fails
      */
-    int telling(Work work, Supplier<List<NextCommand>> next) throws Failure, InterruptedException {
+    int reportingFailures(Work work, Supplier<List<NextCommand>> next) throws Failure, InterruptedException {
         try {
-            return work.done();
+            return work.run();
         } catch (Failure failure) {
             if (json) {
                 ObjectNode line = JsonNodeFactory.instance.objectNode().put("event", "failed");

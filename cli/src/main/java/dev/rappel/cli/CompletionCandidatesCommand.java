@@ -9,7 +9,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
 import dev.rappel.lab.LabSpec;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -147,9 +147,9 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
                     switch (label) {
                         case "PATTERN" -> pattern(prefix);
                         case "RUN" ->
-                                names(RunHistory.ofThisUser().few(), entry -> entry.run().name());
+                                names(RunHistory.ofThisUser().recent(), entry -> entry.run().name());
                         case "HOST" -> names(lab().hosts(), Host::name);
-                        case "FAULT" -> names(LabFault.WORDS, fault -> fault.split(" ", 2)[0]);
+                        case "FAULT" -> names(LabFault.NAMES, fault -> fault.split(" ", 2)[0]);
                         default ->
                                 label.matches(".*(FILE|DIR|INVENTORY).*")
                                         ? Stream.of(FILES)
@@ -183,7 +183,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
 
     /** Reads the inventory of the lab named before the cursor. */
     private Inventory lab() {
-        Path labs = CacheFolder.ofThisUser().labs();
+        Path labs = CacheDirectory.ofThisUser().labs();
         List<String> named = optionValues("--name");
         Path lab = labs.resolve(named.isEmpty() ? LabSpec.DEFAULT_NAME : named.getLast());
         return InventoryReader.read(

@@ -50,7 +50,7 @@ final class ConnectionSettingsByHost {
                 // them now.
                 loaded.extra().variables().values().stream()
                         .filter(v -> play.names().secrets().contains(v.name()))
-                        .forEach(v -> SecretTexts.tellAll(v.value(), secrets::add));
+                        .forEach(v -> SecretTexts.maskAll(v.value(), secrets::add));
                 for (String name : play.hosts()) {
                     Optional<Host> host = inventory.host(name);
                     if (host.isPresent()) {
@@ -183,7 +183,7 @@ final class ConnectionSettingsByHost {
                         host, vars, new JinjaRenderer(inventory, host, vars), problems);
         Stream.of(connection.password(), connection.becomePassword())
                 .flatMap(Optional::stream)
-                .forEach(password -> SecretTexts.tell(password, secrets::add));
+                .forEach(password -> SecretTexts.maskSecrets(password, secrets::add));
         return connection;
     }
 
@@ -197,7 +197,7 @@ final class ConnectionSettingsByHost {
                 .forEach(l ->
                         l.variables()
                                 .values()
-                                .forEach(v -> SecretTexts.tell(v.value(), secrets::add)));
+                                .forEach(v -> SecretTexts.maskSecrets(v.value(), secrets::add)));
     }
 
     /** Returns the settings of every host that the run may connect to, by name. */

@@ -18,6 +18,6 @@ record EnteredPasswords(Optional<Value.Secret> login, Optional<Value.Secret> bec
     void hide(KnownSecrets secrets) {
         Stream.of(login, become)
                 .flatMap(Optional::stream)
-                .forEach(typed -> SecretTexts.tell(typed, secrets::add));
+                .forEach(typed -> SecretTexts.maskSecrets(typed, secrets::add));
     }
 }

@@ -62,7 +62,7 @@ final class FactsCommand implements Callable<Integer> {
                         spec.commandLine().getErr(),
                         connectionOptions.json(),
                         new KnownSecrets());
-        return output.telling(() -> call(output));
+        return output.reportingFailures(() -> call(output));
     }
 
     private int call(CommandOutput output) throws Failure, InterruptedException {
@@ -79,18 +79,18 @@ final class FactsCommand implements Callable<Integer> {
                 LoadedPlaybooks.of(playbook, Path.of("facts.yml"), PlaybookOptions.of(hosts));
         try (PlanCreation planning =
                 new PlanCreation(output, connectionOptions, connectionOptions.become())) {
-            return switch (planning.look(
-                    loaded, PlaybookOptions.of(hosts).asked(List.of(), false))) {
-                case PlanCreation.Result.Ended(ExitCode code) -> code.number();
-                case PlanCreation.Result.Made made -> {
+            return switch (planning.planReachable(
+                    loaded, PlaybookOptions.of(hosts).toRequest(List.of(), false))) {
+                case PlanCreation.Result.Failed(ExitCode code) -> code.number();
+                case PlanCreation.Result.Created made -> {
                     SequencedMap<String, Failure> blocked = blocked(made.plan());
-                    made.site().hosts().stream()
+                    made.session().hosts().stream()
                             .filter(h -> !blocked.containsKey(h))
-                            .forEach(h -> show(h, facts(h, made.world(), loaded), output));
+                            .forEach(h -> show(h, facts(h, made.learnedValues(), loaded), output));
                     if (!blocked.isEmpty()) {
-                        output.unreachable(blocked, made.site().hosts().size(), false);
+                        output.unreachable(blocked, made.session().hosts().size(), false);
                     }
-                    yield (made.whole() && blocked.isEmpty() ? ExitCode.DONE : ExitCode.UNREACHABLE)
+                    yield (made.coversAllHosts() && blocked.isEmpty() ? ExitCode.DONE : ExitCode.UNREACHABLE)
                             .number();
                 }
             };
@@ -125,7 +125,7 @@ final class FactsCommand implements Callable<Integer> {
     private static SequencedMap<String, Value> facts(
             String host, LearnedValues learnedValues, LoadedPlaybooks loaded) {
         SequencedMap<String, Value> facts = new LinkedHashMap<>();
-        NameBindings bindings = learnedValues.seen(host);
+        NameBindings bindings = learnedValues.bindings(host);
         loaded.request().modules().find(MODULE).stream()
                 .flatMap(m -> m.facts().stream())
                 .map(DeclaredOutput::name)

@@ -37,9 +37,9 @@ final class LiveRunView implements EventListener, AutoCloseable {
     private static final Duration FREEZE_TIMEOUT = Duration.ofSeconds(10);
 
     /** A task in progress on one host. */
-    private static final class Under {
+    private static final class RunningTask {
         private final long since = System.nanoTime();
-        private String says = "";
+        private String detail = "";
     }
 
     private final Terminal terminal;
@@ -47,7 +47,7 @@ final class LiveRunView implements EventListener, AutoCloseable {
     private final EventText text;
     private final OutputSanitizer style;
     private final Supplier<Map<String, String>> backgroundStatus;
-    private final SequencedMap<Event.TaskPlace, Under> running = new LinkedHashMap<>();
+    private final SequencedMap<Event.TaskPlace, RunningTask> running = new LinkedHashMap<>();
     private final EventListener fallback;
     private final Thread ticker;
     private boolean paused;
@@ -104,11 +104,11 @@ final class LiveRunView implements EventListener, AutoCloseable {
     @Override
     public synchronized void on(Event event) {
         switch (event) {
-            case Event.TaskStarted(var _, Event.TaskPlace place) -> running.put(place, new Under());
+            case Event.TaskStarted(var _, Event.TaskPlace place) -> running.put(place, new RunningTask());
             case Event.Progress(var _, Event.TaskPlace place, String what) ->
-                    running.computeIfAbsent(place, _ -> new Under()).says = what;
+                    running.computeIfAbsent(place, _ -> new RunningTask()).detail = what;
             case Event.ActStarted e ->
-                    running.computeIfAbsent(e.place(), _ -> new Under()).says = e.act().line();
+                    running.computeIfAbsent(e.place(), _ -> new RunningTask()).detail = e.act().line();
             case Event.TaskEnded e -> running.remove(e.place());
             case Event.TaskFailed e -> running.remove(e.place());
             case Event.RunEnded _ -> running.clear();
@@ -132,7 +132,7 @@ final class LiveRunView implements EventListener, AutoCloseable {
     }
 
     @Override
-    public Duration patience() {
+    public Duration drainTimeout() {
         return FREEZE_TIMEOUT;
     }
 
@@ -164,7 +164,7 @@ final class LiveRunView implements EventListener, AutoCloseable {
                                         place.host()
                                                 + "  "
                                                 + place.title()
-                                                + (task.says.isEmpty() ? "" : ": " + task.says))
+                                                + (task.detail.isEmpty() ? "" : ": " + task.detail))
                                 + "  "
                                 + OutputSanitizer.time(Duration.ofNanos(now - task.since)));
             }

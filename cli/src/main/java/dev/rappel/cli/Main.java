@@ -102,7 +102,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
      * written.
      */
     private static int finalExitCode(int code, StandardOutput out) {
-        Optional<String> writeError = out.trouble();
+        Optional<String> writeError = out.errorMessage();
         writeError.ifPresent(
                 why -> System.err.println("rappel: cannot write to standard output: " + why));
         return writeError.isPresent() && code == ExitCode.DONE.number()
@@ -162,7 +162,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         err.println("rappel: " + what.replaceFirst("^Error: ", ""));
         Optional<String> hint =
                 e instanceof UnmatchedArgumentException unmatched
-                        ? AnsibleOptionHints.instead(unmatched.getUnmatched())
+                        ? AnsibleOptionHints.hintFor(unmatched.getUnmatched())
                         : Optional.empty();
         if (hint.isEmpty()) {
             UnmatchedArgumentException.printSuggestions(e, err);

@@ -47,7 +47,7 @@ final class PlanAndRun {
 
     /** The body of a command. */
     interface Work {
-        ExitCode done(PlanAndRun run) throws Failure, InterruptedException;
+        ExitCode run(PlanAndRun run) throws Failure, InterruptedException;
     }
 
     /** A condition that a plan must meet to be run. */
@@ -56,16 +56,16 @@ final class PlanAndRun {
     }
 
     /** Runs the command, and also reports a failure as JSON if {@code --json} is set. */
-    int telling(Work work) throws Failure, InterruptedException {
-        return output.telling(() -> work.done(this).number(), () -> next);
+    int reportingFailures(Work work) throws Failure, InterruptedException {
+        return output.reportingFailures(() -> work.run(this).number(), () -> next);
     }
 
     /** Sets the commands to suggest if the plan turns out to be blocked or stale. */
-    void offer(List<NextCommand> commands) {
+    void suggest(List<NextCommand> commands) {
         next = List.copyOf(commands);
     }
 
-    CommandOutput outlets() {
+    CommandOutput output() {
         return output;
     }
 
@@ -77,7 +77,7 @@ final class PlanAndRun {
      * @param become whether tasks run as root by default, even without {@code --become}
      * @param resumed the run being resumed
      */
-    ExitCode go(
+    ExitCode execute(
             List<Path> playbooks,
             PlaybookOptions options,
             boolean become,
@@ -88,10 +88,10 @@ final class PlanAndRun {
         try (PlanCreation planning =
                 new PlanCreation(output, work, work.become() || become, resumed)) {
             return switch (planning.plan(playbooks, options)) {
-                case PlanCreation.Result.Ended(ExitCode code) -> code;
-                case PlanCreation.Result.Made made -> {
+                case PlanCreation.Result.Failed(ExitCode code) -> code;
+                case PlanCreation.Result.Created made -> {
                     if (next.isEmpty()) {
-                        offer(List.of(new NextCommands(made.plan(), secrets()).plan()));
+                        suggest(List.of(new NextCommands(made.plan(), secrets()).plan()));
                     }
 
                     // If the new plan is blocked, its blocker is more useful than reporting that
@@ -105,7 +105,7 @@ final class PlanAndRun {
         }
     }
 
-    private ExitCode run(PlanCreation.Result.Made made, Duration reconnect)
+    private ExitCode run(PlanCreation.Result.Created made, Duration reconnect)
             throws Failure, InterruptedException {
         Plan plan = made.plan();
         if (!output.json()) {
@@ -120,10 +120,10 @@ final class PlanAndRun {
         if (plan.blocked()) {
             throw BlockedPlanText.of(plan);
         }
-        if (!made.speaks() && !output.json() && plan.outlooks().allMatch(PlanAndRun::isNoOp)) {
+        if (!made.printsMessages() && !output.json() && plan.outlooks().allMatch(PlanAndRun::isNoOp)) {
             return ExitCode.DONE; // a run would only repeat the same checks
         }
-        offer(List.of());
+        suggest(List.of());
         if (!isApproved(plan)) {
             throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
                     .why("nothing was touched");
@@ -157,6 +157,6 @@ final class PlanAndRun {
                     .why("there is no terminal to prompt on; nothing was touched")
                     .help("approve it in advance with --yes");
         }
-        return TerminalQuestions.agreed(console.get(), "Run it?");
+        return TerminalQuestions.confirm(console.get(), "Run it?");
     }
 }

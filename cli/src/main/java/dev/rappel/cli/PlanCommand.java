@@ -76,7 +76,7 @@ final class PlanCommand implements Callable<Integer> {
                         spec.commandLine().getErr(),
                         connectionOptions.json(),
                         secrets);
-        return output.telling(() -> call(output));
+        return output.reportingFailures(() -> call(output));
     }
 
     private int call(CommandOutput output) throws Failure, InterruptedException {
@@ -88,13 +88,13 @@ final class PlanCommand implements Callable<Integer> {
                             "rappel run "
                                     + old.get().file()
                                     + "; or plan again: rappel plan "
-                                    + old.get().plan().asked().words());
+                                    + old.get().plan().asked().quotedArguments());
         }
         try (PlanCreation planning =
                 new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.plan(files, options)) {
-                case PlanCreation.Result.Ended(ExitCode code) -> code.number();
-                case PlanCreation.Result.Made made -> {
+                case PlanCreation.Result.Failed(ExitCode code) -> code.number();
+                case PlanCreation.Result.Created made -> {
                     Optional<Path> saved = save(made.plan(), secrets);
                     show(made, saved, output);
                     yield code(made.plan(), detailed).number();
@@ -119,7 +119,7 @@ final class PlanCommand implements Callable<Integer> {
         return plan.outlooks().anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
-    private void show(PlanCreation.Result.Made made, Optional<Path> saved, CommandOutput output) {
+    private void show(PlanCreation.Result.Created made, Optional<Path> saved, CommandOutput output) {
         if (output.json()) {
             output.line(new PlanJson(output.secrets()).write(made.plan()));
             return;

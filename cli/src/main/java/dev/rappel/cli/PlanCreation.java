@@ -41,20 +41,20 @@ final class PlanCreation implements AutoCloseable {
         /**
          * The plan and the session that produced it.
          *
-         * @param speaks whether a run would print messages even if it changes nothing
-         * @param whole whether the plan covers all hosts, with none skipped as unreachable
+         * @param printsMessages whether a run would print messages even if it changes nothing
+         * @param coversAllHosts whether the plan covers all hosts, with none skipped as unreachable
          */
-        record Made(
+        record Created(
                 Plan plan,
-                LearnedValues world,
-                boolean speaks,
-                PlaybookSession site,
+                LearnedValues learnedValues,
+                boolean printsMessages,
+                PlaybookSession session,
                 Duration took,
-                boolean whole)
+                boolean coversAllHosts)
                 implements Result {}
 
         /** Planning failed, and the reasons have been printed. */
-        record Ended(ExitCode code) implements Result {}
+        record Failed(ExitCode code) implements Result {}
     }
 
     /**
@@ -83,11 +83,11 @@ final class PlanCreation implements AutoCloseable {
         if (!loaded.problems().hasErrors()) {
             loaded.misplaced().forEach(loaded.problems()::add);
         }
-        return plan(loaded, options.asked(files, become), false);
+        return plan(loaded, options.toRequest(files, become), false);
     }
 
     /** Observes the reachable hosts and reports the unreachable ones. */
-    Result look(LoadedPlaybooks loaded, PlanRequest request) throws Failure, InterruptedException {
+    Result planReachable(LoadedPlaybooks loaded, PlanRequest request) throws Failure, InterruptedException {
         return plan(loaded, request, true);
     }
 
@@ -97,7 +97,7 @@ final class PlanCreation implements AutoCloseable {
         Optional<Inventory> inventory = loaded.request().inventory();
         if (problems.hasErrors()) {
             output.problems(problems);
-            return new Result.Ended(ExitCode.INVALID);
+            return new Result.Failed(ExitCode.INVALID);
         }
         if (inventory.isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no hosts")
@@ -118,12 +118,12 @@ final class PlanCreation implements AutoCloseable {
                         resumed.map(run -> run.missed().changes()).orElse(Set.of()),
                         resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
         if (!problems.hasErrors()) {
-            OfflineTaskCheck.wrong(loaded.playbooks(), calls, inventory.get(), secrets)
+            OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
                     .forEach(problems::add);
         }
         output.problems(problems);
         if (problems.hasErrors()) {
-            return new Result.Ended(ExitCode.INVALID);
+            return new Result.Failed(ExitCode.INVALID);
         }
         // Prompt only after validation, so that the user does not enter a password in vain.
         EnteredPasswords passwords = connectionOptions.passwords();
@@ -141,20 +141,20 @@ final class PlanCreation implements AutoCloseable {
         site = Optional.of(opened);
         SequencedMap<String, Failure> unreachable = opened.connect();
         if (!unreachable.isEmpty()) {
-            boolean continues = opened.spares(unreachable.keySet());
+            boolean continues = opened.canContinueWithout(unreachable.keySet());
             output.unreachable(unreachable, opened.hosts().size(), continues);
             if (!continues && (!allowPartial || unreachable.size() == opened.hosts().size())) {
-                return new Result.Ended(ExitCode.UNREACHABLE);
+                return new Result.Failed(ExitCode.UNREACHABLE);
             }
             opened = opened.without(unreachable.keySet());
         }
         long start = System.nanoTime();
         PlaybookSession.Planned planned =
                 opened.plan(newId(), request, List.copyOf(unreachable.keySet()));
-        return new Result.Made(
+        return new Result.Created(
                 planned.plan(),
-                planned.world(),
-                planned.speaks(),
+                planned.learnedValues(),
+                planned.printsMessages(),
                 opened,
                 Duration.ofNanos(System.nanoTime() - start),
                 unreachable.isEmpty());

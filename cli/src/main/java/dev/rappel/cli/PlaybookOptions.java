@@ -61,7 +61,7 @@ final class PlaybookOptions {
                 && skipTags.isEmpty();
     }
 
-    PlanRequest asked(List<Path> playbooks, boolean become) {
+    PlanRequest toRequest(List<Path> playbooks, boolean become) {
         return new PlanRequest(
                 playbooks.stream().map(Path::toString).toList(),
                 hosts.inventories(),
@@ -77,11 +77,11 @@ final class PlaybookOptions {
      * directory.
      */
     private static String withAbsolutePath(String extra) {
-        return behindAt(extra, file -> Path.of(file).toAbsolutePath().normalize().toString());
+        return mapFileArgument(extra, file -> Path.of(file).toAbsolutePath().normalize().toString());
     }
 
     /** Maps the path of an {@code @FILE} argument, and returns any other argument unchanged. */
-    static String behindAt(String argument, UnaryOperator<String> file) {
+    static String mapFileArgument(String argument, UnaryOperator<String> file) {
         String text = argument.strip();
         return text.startsWith("@") ? "@" + file.apply(text.substring(1).strip()) : argument;
     }

@@ -32,11 +32,11 @@ import java.util.Set;
  * @param hosts the names of the hosts to operate on
  */
 record PlaybookSession(
-        LoadedPlaybooks reading,
+        LoadedPlaybooks loaded,
         Inventory inventory,
         List<String> hosts,
         CallResolver calls,
-        HostConnections links,
+        HostConnections connections,
         KnownSecrets secrets,
         int forks)
         implements AutoCloseable {
@@ -47,7 +47,7 @@ record PlaybookSession(
     /** Returns a session without the given hosts that shares this one's connections. */
     PlaybookSession without(Collection<String> excluded) {
         List<Playbook> remaining =
-                reading.playbooks().stream()
+                loaded.playbooks().stream()
                         .map(b ->
                                 new Playbook(
                                         b.name(),
@@ -55,11 +55,11 @@ record PlaybookSession(
                         .toList();
         return new PlaybookSession(
                 new LoadedPlaybooks(
-                        reading.request(), reading.kinds(), remaining, reading.problems()),
+                        loaded.request(), loaded.kinds(), remaining, loaded.problems()),
                 inventory,
                 hosts.stream().filter(h -> !excluded.contains(h)).toList(),
                 calls,
-                links,
+                connections,
                 secrets,
                 forks);
     }
@@ -68,9 +68,9 @@ record PlaybookSession(
      * Whether every play that targets any of these hosts ignores unreachable hosts and has other
      * hosts left.
      */
-    boolean spares(Collection<String> excluded) {
+    boolean canContinueWithout(Collection<String> excluded) {
         List<Play> affected =
-                reading.playbooks().stream()
+                loaded.playbooks().stream()
                         .flatMap(b -> b.plays().stream())
                         .filter(p -> !Collections.disjoint(p.hosts(), excluded))
                         .toList();
@@ -82,7 +82,7 @@ record PlaybookSession(
     }
 
     /** A plan and the values learned on each host while planning. */
-    record Planned(Plan plan, LearnedValues world, boolean speaks) {}
+    record Planned(Plan plan, LearnedValues learnedValues, boolean printsMessages) {}
 
     /** Connects to all hosts, and returns the failure for each unreachable one. */
     SequencedMap<String, Failure> connect() throws InterruptedException {
@@ -102,7 +102,7 @@ record PlaybookSession(
             // front.
             Set<RunAs> needed = rights(host);
             for (RunAs runAs : needed.isEmpty() ? Set.of(RunAs.LOGIN) : needed) {
-                links.to(host, runAs);
+                connections.to(host, runAs);
             }
             return Optional.empty();
         } catch (Failure failure) {
@@ -116,7 +116,7 @@ record PlaybookSession(
         inventory
                 .host(name)
                 .ifPresent(host ->
-                        reading.playbooks().stream()
+                        loaded.playbooks().stream()
                                 .flatMap(p -> p.plays().stream())
                                 .filter(p -> p.hosts().contains(name))
                                 .forEach(p -> all.addAll(calls.rights(p, host))));
@@ -130,16 +130,16 @@ record PlaybookSession(
             throws Failure, InterruptedException {
         Instant createdAt = Instant.now();
         Session.Planned planned =
-                engine().plan(reading.playbooks(), new StrategyHostSorter(inventory), unreachable);
+                engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable);
         List<PlayPlan> plays = planned.plays();
         return new Planned(
                 new Plan(
                         id,
                         createdAt,
                         request,
-                        PlanInputHashes.of(reading, inventory, plays),
+                        PlanInputHashes.of(loaded, inventory, plays),
                         plays,
-                        new IdentityProbe(inventory, calls, links).of(plays, forks),
+                        new IdentityProbe(inventory, calls, connections).of(plays, forks),
                         calls.resumeState(),
                         false),
                 planned.values(),
@@ -147,11 +147,11 @@ record PlaybookSession(
     }
 
     Session engine() {
-        return new Session(inventory, calls, links, forks);
+        return new Session(inventory, calls, connections, forks);
     }
 
     @Override
     public void close() {
-        links.close();
+        connections.close();
     }
 }

@@ -19,11 +19,11 @@ import java.util.Set;
  */
 record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     /** Creates a formatter for standard output in the system time zone. */
-    static RecordedRunText here(KnownSecrets secrets) {
+    static RecordedRunText forStandardOutput(KnownSecrets secrets) {
         return new RecordedRunText(OutputCapabilities.out(secrets), ZoneId.systemDefault());
     }
 
-    List<String> lines(RunHistory.Kept entry) {
+    List<String> lines(RunHistory.Entry entry) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
         lines.add(
@@ -38,7 +38,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                                         + RecordedRun.time(run.began(), zone)
                                         + " by "
                                         + run.start().by()));
-        if (run.state() instanceof RecordedRun.State.AtWork) {
+        if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
             lines.addAll(new RunSummaryText(style, Set.of()).hosts(run.hosts()));
             lines.add("");
@@ -56,8 +56,8 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     String line(RecordedRun run) {
         String state =
                 switch (run.state()) {
-                    case RecordedRun.State.AtWork() -> "running";
-                    case RecordedRun.State.BrokenOff() -> "interrupted";
+                    case RecordedRun.State.Running() -> "running";
+                    case RecordedRun.State.Killed() -> "interrupted";
                     case RecordedRun.State.Ended(Optional<Failure> failure) ->
                             failure.map(Failure::what).orElse("done");
                 };

@@ -43,7 +43,7 @@ final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure {
         RunHistory runs = RunHistory.ofThisUser();
-        RunHistory.Kept entry = name == null ? newest(runs) : runs.named(name);
+        RunHistory.Entry entry = name == null ? newest(runs) : runs.named(name);
         Path file = out == null ? Path.of("report-" + entry.run().name() + ".html") : out;
         try {
             String page = HtmlReport.of(entry.run(), ZoneId.systemDefault());
@@ -65,11 +65,11 @@ final class ReportCommand implements Callable<Integer> {
         return ExitCode.DONE.number();
     }
 
-    private static RunHistory.Kept newest(RunHistory runs) throws Failure {
-        List<RunHistory.Kept> recent = runs.few();
+    private static RunHistory.Entry newest(RunHistory runs) throws Failure {
+        List<RunHistory.Entry> recent = runs.recent();
         if (recent.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "there is no run to report on")
-                    .why("no journals found in " + runs.folder());
+                    .why("no journals found in " + runs.directory());
         }
         return recent.getFirst();
     }

@@ -46,37 +46,37 @@ final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        return new PlanAndRun(spec, connectionOptions, runOptions).telling(this::call);
+        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
         RunHistory runs = RunHistory.ofThisUser();
-        RunHistory.Kept previous =
+        RunHistory.Entry previous =
                 (name == null ? runs.unfinished() : Optional.of(runs.named(name)))
                         .orElseThrow(() ->
                                 Failure.of(Failure.Kind.REFUSED, "there is no run to resume")
                                         .why("the latest run with changes has finished")
                                         .help(
                                                 "to resume another run: rappel resume RUN (rappel status lists them)"));
-        if (previous.run().state() instanceof RecordedRun.State.AtWork) {
+        if (previous.run().state() instanceof RecordedRun.State.Running) {
             throw Failure.of(Failure.Kind.LOCKED, previous.run().name() + " is still running")
                     .why("it was started by " + previous.run().start().by())
                     .help("follow it with: rappel status");
         }
         if (!connectionOptions.json()) {
-            run.outlets()
+            run.output()
                     .text(
                             List.of(
                                     "resuming "
-                                            + RecordedRunText.here(run.secrets())
+                                            + RecordedRunText.forStandardOutput(run.secrets())
                                                     .line(previous.run()),
                                     ""));
         }
-        run.offer(previous.run().next());
+        run.suggest(previous.run().next());
         SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
         PlaybookOptions extraOptions =
                 PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty()));
-        return run.go(
+        return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions),
                 plan.plan().asked().become(),
@@ -88,7 +88,7 @@ final class ResumeCommand implements Callable<Integer> {
             throws Failure {
         List<String> replacements = previous.replacements(now);
         if (!replacements.isEmpty()) {
-            run.offer(List.of(new NextCommands(now, run.secrets()).plan()));
+            run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
             throw Failure.of(Failure.Kind.STALE, previous.name() + " cannot be resumed")
                     .why("the cluster has been replaced since that run; nothing was touched")
                     .evidence(replacements);

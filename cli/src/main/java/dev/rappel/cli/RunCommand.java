@@ -51,16 +51,16 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        return new PlanAndRun(spec, connectionOptions, runOptions).telling(this::call);
+        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
         Optional<SavedPlan> saved = SavedPlan.among(files);
         if (saved.isEmpty()) {
-            return run.go(files, options, false, Optional.empty(), _ -> {});
+            return run.execute(files, options, false, Optional.empty(), _ -> {});
         }
         SavedPlan plan = saved.get();
-        return run.go(
+        return run.execute(
                 plan.playbooks(),
                 plan.options(options),
                 plan.plan().asked().become(),

@@ -36,9 +36,9 @@ final class RunExecution {
         this.reconnect = reconnect;
     }
 
-    Event.RunEnded run(PlanCreation.Result.Made made) throws Failure {
+    Event.RunEnded run(PlanCreation.Result.Created made) throws Failure {
         KnownSecrets secrets = output.secrets();
-        Path directory = StateFolder.ofThisUser().newRun(Instant.now(), made.plan().id());
+        Path directory = StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
         // The view needs the runner for background status, but must be created first.
         List<PlanRunner> running = new CopyOnWriteArrayList<>();
         Optional<LiveRunView> live =
@@ -53,32 +53,32 @@ final class RunExecution {
                 Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
             PlanRunner runner = runner(made, directory, journal, live);
             running.add(runner);
-            signals.leaves(runner::halfDone);
-            return runner.run(made.plan(), made.site().reading().playbooks());
+            signals.trackUnfinished(runner::unfinishedChanges);
+            return runner.run(made.plan(), made.session().loaded().playbooks());
         } finally {
-            signals.leaves(List::of);
+            signals.trackUnfinished(List::of);
             live.ifPresent(LiveRunView::close);
         }
     }
 
     private static Map<String, String> besides(List<PlanRunner> running) {
-        return running.isEmpty() ? Map.of() : running.getFirst().besides();
+        return running.isEmpty() ? Map.of() : running.getFirst().backgroundStatus();
     }
 
     private PlanRunner runner(
-            PlanCreation.Result.Made made,
+            PlanCreation.Result.Created made,
             Path directory,
             Journal journal,
             Optional<LiveRunView> live) {
-        PlaybookSession session = made.site();
+        PlaybookSession session = made.session();
         String name = directory.getFileName().toString();
         Prompter prompter =
                 output.json()
-                        ? Prompter.NOBODY
+                        ? Prompter.NON_INTERACTIVE
                         : TerminalQuestions.terminal()
                                 .<Prompter>map(console ->
                                         new TerminalPrompter(console, output.out(), live))
-                                .orElse(Prompter.NOBODY);
+                                .orElse(Prompter.NON_INTERACTIVE);
         return session.engine()
                 .runner(
                         journal,

@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 /**
  * The current user's runs that have a journal.
  *
- * @param folder contains one directory per run, named so that they sort by time
+ * @param directory contains one directory per run, named so that they sort by time
  */
-record RunHistory(Path folder) {
+record RunHistory(Path directory) {
     private static final int MAX_RECENT = 5;
 
     /** A run and the path of its journal. */
-    record Kept(Path journal, RecordedRun run) {}
+    record Entry(Path journal, RecordedRun run) {}
 
     static RunHistory ofThisUser() {
-        return new RunHistory(StateFolder.ofThisUser().runs());
+        return new RunHistory(StateDirectory.ofThisUser().runs());
     }
 
     /** Returns the most recent runs whose journals are readable. */
-    List<Kept> few() throws Failure {
-        List<Kept> recent = new ArrayList<>();
+    List<Entry> recent() throws Failure {
+        List<Entry> recent = new ArrayList<>();
         for (Path run : newestFirst()) {
             if (recent.size() == MAX_RECENT) {
                 break;
@@ -46,9 +46,9 @@ record RunHistory(Path folder) {
     /**
      * Returns the latest run with changes, if it did not finish. Later read-only runs are ignored.
      */
-    Optional<Kept> unfinished() throws Failure {
+    Optional<Entry> unfinished() throws Failure {
         for (Path folder : newestFirst()) {
-            Optional<Kept> found = readEntry(folder);
+            Optional<Entry> found = readEntry(folder);
             if (found.isPresent() && found.get().run().plan().changes()) {
                 return found.filter(entry -> !entry.run().isDone());
             }
@@ -59,10 +59,10 @@ record RunHistory(Path folder) {
     /**
      * @param name the run name or a suffix of it, such as the three-character plan ID
      */
-    Kept named(String name) throws Failure {
+    Entry named(String name) throws Failure {
         List<Path> all = newestFirst();
         for (Path run : all) {
-            Optional<Kept> found = name(run).endsWith(name) ? readEntry(run) : Optional.empty();
+            Optional<Entry> found = name(run).endsWith(name) ? readEntry(run) : Optional.empty();
             if (found.isPresent()) {
                 return found.get();
             }
@@ -73,14 +73,14 @@ record RunHistory(Path folder) {
                         .map(RunHistory::name)
                         .collect(Collectors.joining(", "));
         throw Failure.of(Failure.Kind.REFUSED, "there is no run " + name)
-                .why("no journal with that name in " + folder)
+                .why("no journal with that name in " + directory)
                 .help(newest.isEmpty() ? "" : "recent runs: " + newest);
     }
 
-    private static Optional<Kept> readEntry(Path run) throws Failure {
+    private static Optional<Entry> readEntry(Path run) throws Failure {
         Path journal = run.resolve("journal.jsonl");
         return Files.exists(journal)
-                ? RecordedRun.read(journal).map(read -> new Kept(journal, read))
+                ? RecordedRun.read(journal).map(read -> new Entry(journal, read))
                 : Optional.empty();
     }
 
@@ -89,13 +89,13 @@ record RunHistory(Path folder) {
     }
 
     private List<Path> newestFirst() throws Failure {
-        if (!Files.exists(folder)) {
+        if (!Files.exists(directory)) {
             return List.of();
         }
-        try (Stream<Path> runs = Files.list(folder)) {
+        try (Stream<Path> runs = Files.list(directory)) {
             return runs.sorted(Comparator.reverseOrder()).toList();
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot list the runs in " + folder)
+            throw Failure.of(Failure.Kind.REFUSED, "cannot list the runs in " + directory)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())
                     .cause(e);
         }

@@ -45,7 +45,7 @@ final class RunStatusCommand implements Callable<Integer> {
                             spec.commandLine().getErr(),
                             true,
                             new KnownSecrets());
-            return output.telling(() -> printJson(output));
+            return output.reportingFailures(() -> printJson(output));
         }
         return printText();
     }
@@ -53,7 +53,7 @@ final class RunStatusCommand implements Callable<Integer> {
     private int printJson(CommandOutput output) throws Failure {
         RunHistory runs = RunHistory.ofThisUser();
         EventJson events = new EventJson(output.secrets());
-        for (RunHistory.Kept entry : name == null ? runs.few() : List.of(runs.named(name))) {
+        for (RunHistory.Entry entry : name == null ? runs.recent() : List.of(runs.named(name))) {
             RecordedRun run = entry.run();
             ObjectNode line = events.write(run.summary(ZoneId.systemDefault()));
             line.put("event", "status")
@@ -67,8 +67,8 @@ final class RunStatusCommand implements Callable<Integer> {
 
     private static String state(RecordedRun run) {
         return switch (run.state()) {
-            case RecordedRun.State.AtWork _ -> "running";
-            case RecordedRun.State.BrokenOff _ -> "interrupted";
+            case RecordedRun.State.Running _ -> "running";
+            case RecordedRun.State.Killed _ -> "interrupted";
             case RecordedRun.State.Ended ended -> ended.failure().isEmpty() ? "done" : "failed";
         };
     }
@@ -77,14 +77,14 @@ final class RunStatusCommand implements Callable<Integer> {
         RunHistory runs = RunHistory.ofThisUser();
         PrintWriter out = spec.commandLine().getOut();
         // Journals contain no secrets.
-        RecordedRunText text = RecordedRunText.here(new KnownSecrets());
+        RecordedRunText text = RecordedRunText.forStandardOutput(new KnownSecrets());
         if (name != null) {
             text.lines(runs.named(name)).forEach(out::println);
             return ExitCode.DONE.number();
         }
-        List<RunHistory.Kept> recent = runs.few();
+        List<RunHistory.Entry> recent = runs.recent();
         if (recent.isEmpty()) {
-            out.println("No runs found in " + runs.folder() + ".");
+            out.println("No runs found in " + runs.directory() + ".");
             return ExitCode.DONE.number();
         }
         text.lines(recent.getFirst()).forEach(out::println);

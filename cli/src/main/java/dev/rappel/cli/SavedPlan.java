@@ -99,7 +99,7 @@ record SavedPlan(Path file, Plan plan) {
     }
 
     private String behindAt(String argument) {
-        return PlaybookOptions.behindAt(argument, this::resolvePath);
+        return PlaybookOptions.mapFileArgument(argument, this::resolvePath);
     }
 
     /**

@@ -46,7 +46,7 @@ final class SignalHandling {
     }
 
     private void listen() {
-        Object _ = Signals.register("INT", this::wish);
+        Object _ = Signals.register("INT", this::requestStop);
         Object _ = Signals.register("TERM", this::terminate);
         Object _ = Signals.register("HUP", this::hangUp);
     }
@@ -63,7 +63,7 @@ final class SignalHandling {
      * @param unfinished supplies one line per change that was started but neither finished nor
      *     rolled back
      */
-    void leaves(Supplier<List<String>> unfinished) {
+    void trackUnfinished(Supplier<List<String>> unfinished) {
         listening.join();
         this.unfinished = unfinished;
     }
@@ -75,7 +75,7 @@ final class SignalHandling {
 
     void terminate() {
         terminated = terminated || stopRequests.get() == 0;
-        wish();
+        requestStop();
     }
 
     /** Stops at a safe point. A closed terminal never causes an immediate exit. */
@@ -90,7 +90,7 @@ final class SignalHandling {
         }
     }
 
-    void wish() {
+    void requestStop() {
         if (stopRequests.incrementAndGet() == 1) {
             interrupt();
             return;

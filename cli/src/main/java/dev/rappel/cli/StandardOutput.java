@@ -40,7 +40,7 @@ final class StandardOutput extends OutputStream {
     }
 
     /** Returns the message of the write error, if any. A broken pipe is not an error. */
-    synchronized Optional<String> trouble() {
+    synchronized Optional<String> errorMessage() {
         return Optional.ofNullable(writeError)
                 .map(e -> String.valueOf(e.getMessage()))
                 .filter(why -> !why.contains("Broken pipe"));

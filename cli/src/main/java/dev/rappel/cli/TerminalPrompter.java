@@ -28,7 +28,7 @@ final class TerminalPrompter implements Prompter {
     }
 
     @Override
-    public boolean somebody() {
+    public boolean isInteractive() {
         return true;
     }
 

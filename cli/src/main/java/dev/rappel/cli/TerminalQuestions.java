@@ -29,7 +29,7 @@ final class TerminalQuestions {
     }
 
     /** Asks a yes/no question; the default is no. */
-    static boolean agreed(Console console, String question) throws InterruptedException {
+    static boolean confirm(Console console, String question) throws InterruptedException {
         String answer =
                 answer(InterruptibleInput.of(() -> console.readLine("%s [y/N] ", question)))
                         .orElse("");

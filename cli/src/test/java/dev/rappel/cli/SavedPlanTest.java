@@ -56,7 +56,7 @@ final class SavedPlanTest {
     @Test
     void the_plan_command_round_trips_through_a_shell() {
         PlanRequest asked = asked(List.of("a b.yml"), List.of("{name: 'it''s'}", "to=3.6.14"));
-        assertThat(asked.words())
+        assertThat(asked.quotedArguments())
                 .isEqualTo("'a b.yml' -e '{name: '\\''it'\\'''\\''s'\\''}' -e to=3.6.14");
     }
 

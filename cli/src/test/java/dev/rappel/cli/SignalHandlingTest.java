@@ -14,10 +14,10 @@ final class SignalHandlingTest {
 
     @Test
     void the_first_signal_interrupts_and_the_second_aborts() {
-        interruption.wish();
+        interruption.requestStop();
         assertThat(Thread.interrupted()).isTrue();
         assertThat(halted).isEmpty();
-        interruption.wish();
+        interruption.requestStop();
         assertThat(halted).containsExactly(130);
     }
 

@@ -66,8 +66,8 @@ final class InventoryFile {
         Map<String, Object> common =
                 new LinkedHashMap<>(commonVariables(hosts.values().stream().toList()));
         hosts.values().forEach(variables -> variables.keySet().removeAll(common.keySet()));
-        common.put("ansible_ssh_private_key_file", lab.hosts().folder().key().toString());
-        common.put("ansible_ssh_common_args", "-F " + lab.hosts().folder().sshConfig());
+        common.put("ansible_ssh_private_key_file", lab.hosts().directory().key().toString());
+        common.put("ansible_ssh_common_args", "-F " + lab.hosts().directory().sshConfig());
         lab.cluster()
                 .flatMap(LabCluster::pki)
                 .ifPresent(pki -> {

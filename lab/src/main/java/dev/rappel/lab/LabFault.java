@@ -21,7 +21,7 @@ public sealed interface LabFault {
     record OnEtcd(EtcdFault fault) implements LabFault {}
 
     /** All fault names, each with a placeholder for its value if it takes one. */
-    List<String> WORDS =
+    List<String> NAMES =
             List.of(
                     "pause",
                     "kill",
@@ -98,7 +98,7 @@ public sealed interface LabFault {
                 .findFirst()
                 .orElseThrow(() ->
                         Failure.of(Failure.Kind.USAGE, "unknown fault '" + word + "'")
-                                .help("use one of: " + String.join(", ", WORDS)));
+                                .help("use one of: " + String.join(", ", NAMES)));
     }
 
     private static <T> T withoutValue(String word, Optional<String> value, T fault) throws Failure {

@@ -31,7 +31,7 @@ public final class LabFaults {
         switch (fault) {
             case LabFault.OnHost(HostFault one) -> HostFaults.inject(lab.hosts().host(host), one);
             case LabFault.OnEtcd(EtcdFault one) ->
-                    new EtcdFaults(lab.needCluster()).inject(host, one);
+                    new EtcdFaults(lab.requireCluster()).inject(host, one);
         }
     }
 
@@ -40,7 +40,7 @@ public final class LabFaults {
         switch (fault) {
             case LabFault.OnHost(HostFault one) -> HostFaults.undo(lab.hosts().host(host), one);
             case LabFault.OnEtcd(EtcdFault one) ->
-                    new EtcdFaults(lab.needCluster()).undo(host, one, RECOVERY_TIMEOUT);
+                    new EtcdFaults(lab.requireCluster()).undo(host, one, RECOVERY_TIMEOUT);
         }
     }
 
@@ -88,7 +88,7 @@ public final class LabFaults {
                         .flatMap(cluster -> cluster.members().stream())
                         .anyMatch(m -> m.name().equals(host.name()));
         if (inspectable && member) {
-            new EtcdFaults(lab.needCluster())
+            new EtcdFaults(lab.requireCluster())
                     .active(host.name())
                     .forEach(fault -> faults.add(new LabFault.OnEtcd(fault)));
         }

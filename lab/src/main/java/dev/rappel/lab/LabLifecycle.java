@@ -5,7 +5,7 @@ import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.LabClientProcess;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseStore;
 import java.nio.file.Files;
@@ -14,16 +14,16 @@ import java.util.Optional;
 
 /** Creates, opens and removes the current user's labs. */
 public final class LabLifecycle {
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
     private final ReleaseStore releases;
 
-    public LabLifecycle(CacheFolder cache, ReleaseStore releases) {
+    public LabLifecycle(CacheDirectory cache, ReleaseStore releases) {
         this.cache = cache;
         this.releases = releases;
     }
 
     public static LabLifecycle ofThisUser() {
-        return new LabLifecycle(CacheFolder.ofThisUser(), ReleaseStore.ofThisUser());
+        return new LabLifecycle(CacheDirectory.ofThisUser(), ReleaseStore.ofThisUser());
     }
 
     /**
@@ -54,12 +54,12 @@ public final class LabLifecycle {
         return new RunningLab(
                 name,
                 hosts.get(),
-                LabCluster.open(hosts.get().folder().path(), hosts.get().targets()));
+                LabCluster.open(hosts.get().directory().path(), hosts.get().targets()));
     }
 
     /** Returns the sorted names of all labs, including partially created ones. */
     public List<String> names() throws Failure, InterruptedException {
-        Optional<DockerCli> docker = DockerCli.answering(cache);
+        Optional<DockerCli> docker = DockerCli.ifRunning(cache);
         return docker.isPresent() ? LabHosts.labs(docker.get()) : List.of();
     }
 
@@ -88,7 +88,7 @@ public final class LabLifecycle {
         List<LabClientProcess> clients = LabClientProcess.of(docker.get(), name);
         for (LabClientProcess load : clients.stream().filter(LabClientProcess::isLoad).toList()) {
             try (var step = progress.start("stopping the load on lab " + name)) {
-                load.end();
+                load.stop();
                 step.done();
             }
         }
@@ -105,7 +105,7 @@ public final class LabLifecycle {
     private Optional<DockerCli> docker(String name) throws Failure, InterruptedException {
         return Files.exists(cache.labs().resolve(name))
                 ? Optional.of(DockerCli.ready(cache, ProgressListener.SILENT))
-                : DockerCli.answering(cache);
+                : DockerCli.ifRunning(cache);
     }
 
     private static Optional<String> others(Optional<DockerCli> docker)

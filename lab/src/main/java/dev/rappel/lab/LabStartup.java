@@ -6,7 +6,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Starts one lab. On failure, removes only the resources that this attempt created. */
 final class LabStartup {
     private final DockerCli docker;
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
     private final ReleaseStore releases;
     private final LabSpec spec;
     private final ProgressListener progress;
@@ -27,7 +27,7 @@ final class LabStartup {
 
     LabStartup(
             DockerCli docker,
-            CacheFolder cache,
+            CacheDirectory cache,
             ReleaseStore releases,
             LabSpec spec,
             ProgressListener progress) {
@@ -65,7 +65,7 @@ final class LabStartup {
         // Run in parallel: on a new machine, building etcd and building the image take half a
         // minute each.
         Parallel.Piece<Object> release =
-                () -> releases.get(cluster.version(), ReleaseArch.here(), progress);
+                () -> releases.get(cluster.version(), ReleaseArch.current(), progress);
         Parallel.Piece<Object> hosts = this::boot;
         Parallel.Piece<Object> nextRelease =
                 () -> {
@@ -74,7 +74,7 @@ final class LabStartup {
                                 Optional.of(
                                         releases.get(
                                                         spec.next().get(),
-                                                        ReleaseArch.here(),
+                                                        ReleaseArch.current(),
                                                         progress)
                                                 .archive());
                     }
@@ -87,7 +87,7 @@ final class LabStartup {
                         cluster,
                         ready.targets(),
                         (Release) results.get(0),
-                        ready.folder().path(),
+                        ready.directory().path(),
                         progress);
         return new RunningLab(spec.name(), ready, Optional.of(running));
     }

@@ -15,11 +15,11 @@ import java.util.Optional;
 public record RunningLab(String name, LabHosts hosts, Optional<LabCluster> cluster) {
     /** Returns the path of the YAML inventory, for use with {@code -i}. */
     public Path inventory() {
-        return hosts.folder().path().resolve("inventory.yml");
+        return hosts.directory().path().resolve("inventory.yml");
     }
 
     /** Returns the cluster, or fails if the lab has none. */
-    public LabCluster needCluster() throws Failure {
+    public LabCluster requireCluster() throws Failure {
         return cluster.orElseThrow(() ->
                 Failure.of(Failure.Kind.USAGE, "lab " + name + " has no cluster")
                         .why("it was created with --hosts-only")

@@ -25,7 +25,7 @@ final class LabFaultTest {
     @Test
     void every_word_of_the_list_is_known() throws Exception {
         List<String> values = List.of("2379", "/var/lib/etcd", "50ms", "1MB");
-        for (String word : LabFault.WORDS) {
+        for (String word : LabFault.NAMES) {
             String name = word.split(" ", 2)[0];
             boolean known = !word.contains(" ") && accepts(name, Optional.empty());
             for (String value : values) {

@@ -12,7 +12,7 @@ import dev.rappel.engine.value.Value;
 /** A module that never modifies the host, so it disrupts nothing and needs no rollback. */
 public interface ReadOnlyModule<A extends Record, S> extends Module<A, S> {
     @Override
-    default Value.Fields act(HostAccess host, ModuleCall<A> call, Act act)
+    default Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {
         return ModuleCall.nothing();
     }

@@ -20,7 +20,7 @@ public final class ResultBuilder {
     }
 
     public ResultBuilder put(String name, long number) {
-        return put(name, new Value.Whole(number));
+        return put(name, new Value.Int(number));
     }
 
     public ResultBuilder put(String name, boolean truth) {
@@ -28,7 +28,7 @@ public final class ResultBuilder {
     }
 
     public ResultBuilder put(String name, List<String> texts) {
-        return put(name, new Value.Items(texts.stream().<Value>map(Value.Text::new).toList()));
+        return put(name, new Value.ListValue(texts.stream().<Value>map(Value.Text::new).toList()));
     }
 
     /** Adds a duration in seconds, with millisecond precision. */
@@ -36,12 +36,12 @@ public final class ResultBuilder {
         return put(name, new Value.Decimal(time.toMillis() / 1000.0));
     }
 
-    public Value.Fields fields() {
-        return new Value.Fields(fields);
+    public Value.MapValue fields() {
+        return new Value.MapValue(fields);
     }
 
     /** Returns a field of an earlier result, or {@code other} if it is missing. */
-    public static Value field(Value.Fields given, String name, Value other) {
+    public static Value field(Value.MapValue given, String name, Value other) {
         return given.fields().getOrDefault(name, other);
     }
 }

@@ -55,7 +55,7 @@ public final class ScriptFactory {
      *
      * @param what the error message if the script failed
      */
-    public static Map<String, String> answer(ScriptResult reply, String what) throws Failure {
+    public static Map<String, String> parseOutput(ScriptResult reply, String what) throws Failure {
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.FAILED, what)
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse(""));

@@ -83,19 +83,19 @@ class CasesTest {
                                 YamlReader.Dialect.VARIABLES,
                                 problems)
                         .orElseThrow(() -> new AssertionError(problems.sorted().toString()));
-        Value.Fields said = (Value.Fields) UntypedDecoder.fromNode(node);
+        Value.MapValue said = (Value.MapValue) UntypedDecoder.fromNode(node);
         assertThat(came(module, node, said)).isEqualTo(expected(said));
     }
 
     /** The expected values as text, one a line: easy to compare, easy to read. */
-    private static String expected(Value.Fields said) {
+    private static String expected(Value.MapValue said) {
         List<String> lines = new ArrayList<>();
         for (String way : List.of("none", "blocked", "refused", "fails", "undo", "shows")) {
             text(said, way).ifPresent(t -> lines.add(way + ": " + t));
         }
-        if (said.fields().get("acts") instanceof Value.Items(List<Value> acts)) {
+        if (said.fields().get("acts") instanceof Value.ListValue(List<Value> acts)) {
             for (Value act : acts) {
-                Value.Fields fields = (Value.Fields) act;
+                Value.MapValue fields = (Value.MapValue) act;
                 lines.add(
                         "act: "
                                 + text(fields, "kind").orElse("")
@@ -113,7 +113,7 @@ class CasesTest {
 
     /** The result of a task without a change, or a promised one; only where the case has it. */
     private static <A extends Record, S> Stream<String> after(
-            Module<A, S> module, ModuleCall<A> call, S state, Value.Fields said) {
+            Module<A, S> module, ModuleCall<A> call, S state, Value.MapValue said) {
         return AFTER.stream()
                 .filter(way -> text(said, way).isPresent())
                 .map(way ->
@@ -135,11 +135,11 @@ class CasesTest {
 
     private static String whole(Value value) {
         return switch (value) {
-            case Value.Fields(var fields) ->
+            case Value.MapValue(var fields) ->
                     fields.entrySet().stream()
                             .map(e -> e.getKey() + " = " + whole(e.getValue()))
                             .collect(Collectors.joining(", "));
-            case Value.Items(var items) ->
+            case Value.ListValue(var items) ->
                     items.stream()
                             .map(CasesTest::whole)
                             .collect(Collectors.joining(", ", "[", "]"));
@@ -149,7 +149,7 @@ class CasesTest {
     }
 
     private static <A extends Record, S> String came(
-            Module<A, S> module, YamlNode node, Value.Fields said) throws Exception {
+            Module<A, S> module, YamlNode node, Value.MapValue said) throws Exception {
         YamlNode args =
                 ((YamlNode.Mapping) node)
                         .entries().stream()
@@ -207,7 +207,7 @@ class CasesTest {
     }
 
     /** The visible difference of the texts; only where the case has it. */
-    private static <S> String shows(Change.Some<S> some, Value.Fields said) {
+    private static <S> String shows(Change.Some<S> some, Value.MapValue said) {
         if (text(said, "shows").isEmpty()) {
             return "";
         }
@@ -224,7 +224,7 @@ class CasesTest {
                 : value.toString();
     }
 
-    private static <A extends Record> ModuleCall<A> call(A args, Value.Fields said)
+    private static <A extends Record> ModuleCall<A> call(A args, Value.MapValue said)
             throws Exception {
         Map<String, FileContent> contents = new HashMap<>();
         Optional<String> content = text(said, "content");
@@ -238,26 +238,26 @@ class CasesTest {
         }
         Set<String> secret = Set.copyOf(texts(said, "secret"));
         Map<String, Value> values =
-                said.fields().get("values") instanceof Value.Fields(var given) ? given : Map.of();
-        Optional<Value.Fields> done =
-                said.fields().get("done") instanceof Value.Fields given
+                said.fields().get("values") instanceof Value.MapValue(var given) ? given : Map.of();
+        Optional<Value.MapValue> done =
+                said.fields().get("done") instanceof Value.MapValue given
                         ? Optional.of(given)
                         : Optional.empty();
         return new ModuleCall<>(args, judged(said), values, contents, secret, done);
     }
 
-    private static Map<String, List<ModuleCall.Judged>> judged(Value.Fields said) {
-        if (!(said.fields().get("judged") instanceof Value.Items(List<Value> items))) {
+    private static Map<String, List<ModuleCall.Judged>> judged(Value.MapValue said) {
+        if (!(said.fields().get("judged") instanceof Value.ListValue(List<Value> items))) {
             return Map.of();
         }
         List<ModuleCall.Judged> verdicts = new ArrayList<>();
         for (Value item : items) {
-            Value.Fields fields = (Value.Fields) item;
+            Value.MapValue fields = (Value.MapValue) item;
             verdicts.add(
                     new ModuleCall.Judged(
                             text(fields, "text").orElseThrow(),
                             text(fields, "truth").map("true"::equals),
-                            fields.fields().get("seen") instanceof Value.Fields seen
+                            fields.fields().get("seen") instanceof Value.MapValue seen
                                     ? seen
                                     : ModuleCall.nothing()));
         }
@@ -265,7 +265,7 @@ class CasesTest {
     }
 
     private static <A extends Record, S> S state(
-            Module<A, S> module, ModuleCall<A> call, Value.Fields said)
+            Module<A, S> module, ModuleCall<A> call, Value.MapValue said)
             throws Failure, InterruptedException {
         ScriptResult reply =
                 new ScriptResult(
@@ -286,11 +286,11 @@ class CasesTest {
         };
     }
 
-    private static List<Act> earlier(Value.Fields said) {
+    private static List<Act> earlier(Value.MapValue said) {
         List<Act> acts = new ArrayList<>();
-        if (said.fields().get("earlier") instanceof Value.Items(List<Value> items)) {
+        if (said.fields().get("earlier") instanceof Value.ListValue(List<Value> items)) {
             for (Value item : items) {
-                Value.Fields fields = (Value.Fields) item;
+                Value.MapValue fields = (Value.MapValue) item;
                 String subject = text(fields, "subject").orElseThrow();
                 String kind = text(fields, "kind").orElseThrow().toUpperCase(Locale.ROOT);
                 Act act = Act.quiet(Act.Kind.valueOf(kind), subject, "of an earlier task");
@@ -304,13 +304,13 @@ class CasesTest {
         return acts;
     }
 
-    private static List<String> texts(Value.Fields said, String name) {
-        return said.fields().get(name) instanceof Value.Items(List<Value> items)
+    private static List<String> texts(Value.MapValue said, String name) {
+        return said.fields().get(name) instanceof Value.ListValue(List<Value> items)
                 ? items.stream().map(i -> ((Value.Scalar) i).written()).toList()
                 : List.of();
     }
 
-    private static Optional<String> text(Value.Fields said, String name) {
+    private static Optional<String> text(Value.MapValue said, String name) {
         return said.fields().get(name) instanceof Value.Scalar scalar
                 ? Optional.of(scalar.written())
                 : Optional.empty();

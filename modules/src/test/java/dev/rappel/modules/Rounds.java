@@ -18,7 +18,7 @@ public final class Rounds {
     private Rounds() {}
 
     /** The result of a round. */
-    public record Round<S>(List<Act> acts, Undo undo, S after, Value.Fields result) {}
+    public record Round<S>(List<Act> acts, Undo undo, S after, Value.MapValue result) {}
 
     public static <A extends Record, S> S observe(
             HostAccess host, Module<A, S> module, ModuleCall<A> call)
@@ -47,7 +47,7 @@ public final class Rounds {
             throw new AssertionError("nothing to do: " + change);
         }
         Undo undo = module.undo(before, call, some);
-        Value.Fields given = ModuleCall.nothing();
+        Value.MapValue given = ModuleCall.nothing();
         for (Act act : some.acts()) {
             given = module.act(host, call, act);
         }

@@ -37,7 +37,7 @@ final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
         LocalCommand.Result result =
                 LabLifecycle.ofThisUser()
                         .open(lab.name())
-                        .needCluster()
+                        .requireCluster()
                         .etcdctl(arguments.toArray(String[]::new));
         PrintWriter out = spec.commandLine().getOut();
         out.print(result.out());

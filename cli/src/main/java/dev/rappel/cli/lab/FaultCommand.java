@@ -69,7 +69,7 @@ final class FaultCommand implements Callable<Integer> {
                         : Optional.of(LabFault.of(faultName, Optional.ofNullable(value)));
         if (fault.isEmpty() && !undo) {
             throw Failure.of(Failure.Kind.USAGE, "missing fault name")
-                    .help("use one of: " + String.join(", ", LabFault.WORDS));
+                    .help("use one of: " + String.join(", ", LabFault.NAMES));
         }
         LabFaults faults = new LabFaults(LabLifecycle.ofThisUser().open(lab.name()));
         String what =

@@ -38,7 +38,7 @@ final class LabText {
         out.println("log in     rappel lab ssh" + name + " " + host);
         out.println(
                 "           ssh -F "
-                        + abbreviateHome(lab.hosts().folder().sshConfig())
+                        + abbreviateHome(lab.hosts().directory().sshConfig())
                         + " "
                         + host);
         out.println("remove     rappel lab down" + name);

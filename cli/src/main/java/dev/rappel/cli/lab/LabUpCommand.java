@@ -109,7 +109,7 @@ final class LabUpCommand implements Callable<Integer> {
         LabText.print(up, out);
         if (up.cluster().isPresent()) {
             LocalCommand.Result status =
-                    up.needCluster().etcdctl("endpoint", "status", "-w", "table");
+                    up.requireCluster().etcdctl("endpoint", "status", "-w", "table");
             String table = status.ok() ? status.out() : status.err();
             out.println();
             out.print(table);

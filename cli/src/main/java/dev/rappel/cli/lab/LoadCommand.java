@@ -75,7 +75,7 @@ final class LoadCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         Duration time = LabOptionParser.time("--for", duration);
         RunningLab runningLab = LabLifecycle.ofThisUser().open(lab.name());
-        new MemberReachabilityCheck(runningLab.name(), runningLab.needCluster()).check();
+        new MemberReachabilityCheck(runningLab.name(), runningLab.requireCluster()).check();
         LoadReport report;
         try (CommandProgress view = CommandProgress.open(spec.commandLine().getErr())) {
             report = run(runningLab, time, view.progress());
@@ -107,7 +107,7 @@ final class LoadCommand implements Callable<Integer> {
 
     private LoadReport run(RunningLab runningLab, Duration time, ProgressListener progress)
             throws Failure, InterruptedException {
-        try (LoadClient client = LoadClient.start(load(runningLab.needCluster()))) {
+        try (LoadClient client = LoadClient.start(load(runningLab.requireCluster()))) {
             try (ProgressListener.Step step = progress.start("load")) {
                 long end = System.nanoTime() + time.toNanos();
                 while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {

@@ -2,7 +2,7 @@ package dev.rappel.cli.lab;
 
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.ReleaseArch;
@@ -59,7 +59,7 @@ final class ReleaseStoreCommand implements Callable<Integer> {
                     archive.bytes() / 1_000_000 + " MB",
                     archive.origin().toString());
         }
-        out.println("store: " + CacheFolder.ofThisUser().releases());
+        out.println("store: " + CacheDirectory.ofThisUser().releases());
         if (!archives.isEmpty()) {
             table.print(out);
         }
@@ -71,7 +71,7 @@ final class ReleaseStoreCommand implements Callable<Integer> {
             ReleaseStore store, List<EtcdVersion> versions, ProgressListener progress)
             throws Failure, InterruptedException {
         for (EtcdVersion version : versions) {
-            store.get(version, ReleaseArch.here(), progress);
+            store.get(version, ReleaseArch.current(), progress);
         }
     }
 }

@@ -39,7 +39,7 @@ final class SshCommand implements Callable<Integer>, PassThroughCommand {
                         List.of(
                                 "ssh",
                                 "-F",
-                                runningLab.hosts().folder().sshConfig().toString(),
+                                runningLab.hosts().directory().sshConfig().toString(),
                                 runningLab.hosts().host(host).name()));
         arguments.addAll(command);
         try {

@@ -7,7 +7,7 @@ import dev.rappel.e2e.Launcher;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.LabClientProcess;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
@@ -262,7 +262,7 @@ final class LabCommandIT {
         String docker =
                 docker("ps", "-aq", "--filter", filter)
                         + docker("network", "ls", "-q", "--filter", filter);
-        Path folder = CacheFolder.ofThisUser().labs().resolve(lab);
+        Path folder = CacheDirectory.ofThisUser().labs().resolve(lab);
         return (docker + (Files.exists(folder) ? folder : "")).lines().toList();
     }
 
@@ -278,6 +278,6 @@ final class LabCommandIT {
     }
 
     private static Path folder() {
-        return CacheFolder.ofThisUser().labs().resolve(LAB);
+        return CacheDirectory.ofThisUser().labs().resolve(LAB);
     }
 }

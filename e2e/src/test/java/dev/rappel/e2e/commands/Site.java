@@ -8,7 +8,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** A folder to work in, as a user has one, and hosts of a lab to work on. */
 public final class Site {
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final ProgressListener QUIET =
             what ->
                     new ProgressListener.Step() {
@@ -37,12 +37,12 @@ public final class Site {
 
     private final DockerCli docker;
     private final LabHosts hosts;
-    private final Path folder;
+    private final Path directory;
 
     private Site(DockerCli docker, LabHosts hosts, Path folder) {
         this.docker = docker;
         this.hosts = hosts;
-        this.folder = folder;
+        this.directory = folder;
     }
 
     /** Boots that many standard hosts, {@code host1} and so on; what was left of the lab goes. */
@@ -60,7 +60,7 @@ public final class Site {
     }
 
     public void down() throws Exception {
-        LabHosts.down(docker, CACHE, hosts.folder().lab(), QUIET);
+        LabHosts.down(docker, CACHE, hosts.directory().lab(), QUIET);
     }
 
     /** All hosts as they were when they had booted. */
@@ -76,11 +76,11 @@ public final class Site {
     }
 
     public Path sshConfig() {
-        return hosts.folder().sshConfig();
+        return hosts.directory().sshConfig();
     }
 
     public Path knownHosts() {
-        return hosts.folder().knownHosts();
+        return hosts.directory().knownHosts();
     }
 
     /** The output of a script that root ran on a host. */
@@ -107,13 +107,13 @@ public final class Site {
     }
 
     public Path write(String name, String text) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         Files.createDirectories(file.getParent());
         return Files.writeString(file, text);
     }
 
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     /** {@code rappel words…}, run in the folder, without a terminal. */
@@ -123,8 +123,8 @@ public final class Site {
 
     private LocalCommand prepared(List<String> words) {
         return LocalCommand.of(words)
-                .in(folder)
-                .with("RAPPEL_STATE", folder.resolve("state").toString())
+                .in(directory)
+                .with("RAPPEL_STATE", directory.resolve("state").toString())
                 .with("LC_ALL", "C.UTF-8")
                 .with("TZ", "UTC")
                 .within(Duration.ofMinutes(4));
@@ -159,10 +159,10 @@ public final class Site {
                                 "stty cols 100 rows 40; exec "
                                         + quoted(Launcher.commandLine(words)),
                                 screen().toString())
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("RAPPEL_STATE", folder.resolve("state").toString());
+        builder.environment().put("RAPPEL_STATE", directory.resolve("state").toString());
         builder.environment().put("LC_ALL", "C.UTF-8");
         builder.environment().put("TERM", "xterm");
         return new Person(builder.start());
@@ -210,7 +210,7 @@ public final class Site {
     }
 
     private Path screen() {
-        return folder.resolve("screen.txt");
+        return directory.resolve("screen.txt");
     }
 
     /** The terminal output of the last command, without script's own words around it. */
@@ -225,17 +225,17 @@ public final class Site {
     public Process started(Path output, String... words) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(Launcher.commandLine(words))
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
-        builder.environment().put("RAPPEL_STATE", folder.resolve("state").toString());
+        builder.environment().put("RAPPEL_STATE", directory.resolve("state").toString());
         builder.environment().put("LC_ALL", "C.UTF-8");
         return builder.start();
     }
 
     /** The folder of the last run. */
     public Path lastRun() throws IOException {
-        try (Stream<Path> runs = Files.list(folder.resolve("state").resolve("runs"))) {
+        try (Stream<Path> runs = Files.list(directory.resolve("state").resolve("runs"))) {
             return runs.max(Comparator.comparing(Site::changed)).orElseThrow();
         }
     }
@@ -249,7 +249,7 @@ public final class Site {
     }
 
     public boolean hasRun() {
-        return Files.exists(folder.resolve("state").resolve("runs"));
+        return Files.exists(directory.resolve("state").resolve("runs"));
     }
 
     public List<Event> journal() throws Exception {

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * Runs {@code rappel} in a separate process, as a user does.
  *
- * @param folder the working directory, which also holds the run state
+ * @param directory the working directory, which also holds the run state
  */
-record Command(Path folder) {
+record Command(Path directory) {
     /** The playbooks of this checkout. */
     static final Path PLAYBOOKS = findPlaybooks();
 
@@ -40,8 +40,8 @@ record Command(Path folder) {
     LocalCommand.Result run(List<String> arguments) throws Failure, InterruptedException {
         LocalCommand.Result result =
                 LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
-                        .in(folder)
-                        .with("RAPPEL_STATE", folder.resolve("state").toString())
+                        .in(directory)
+                        .with("RAPPEL_STATE", directory.resolve("state").toString())
                         .within(TIMEOUT)
                         .run();
         System.out.println("--- rappel " + arguments.getFirst() + ": " + result.status());
@@ -59,8 +59,8 @@ record Command(Path folder) {
                                 Launcher.commandLine(
                                         Stream.concat(arguments.stream(), Stream.of("--json"))
                                                 .toArray(String[]::new)))
-                        .in(folder)
-                        .with("RAPPEL_STATE", folder.resolve("state").toString())
+                        .in(directory)
+                        .with("RAPPEL_STATE", directory.resolve("state").toString())
                         .within(TIMEOUT)
                         .onLine(line -> {
                             process.matcher(line)
@@ -78,6 +78,6 @@ record Command(Path folder) {
 
     /** The journal of the latest run. */
     RunNotes notes() {
-        return new RunNotes(folder.resolve("state/runs"));
+        return new RunNotes(directory.resolve("state/runs"));
     }
 }

@@ -47,7 +47,7 @@ final class Downgrade34IT {
     static void up() throws Exception {
         Optional<Release> release =
                 ReleaseStore.ofThisUser()
-                        .obtain(ReleaseStore.LAST_34, ReleaseArch.here(), ProgressListener.SILENT);
+                        .obtain(ReleaseStore.LAST_34, ReleaseArch.current(), ProgressListener.SILENT);
         assumeTrue(
                 release.isPresent(),
                 () ->
@@ -82,7 +82,7 @@ final class Downgrade34IT {
                 .contains("3 hosts to change, 3 restarts, 0 blocked");
 
         LoadSpec load = roll.load("roll/").perSecond(RATE);
-        long cost = HandOver.cost(roll, load);
+        long cost = LeadershipTransferCost.cost(roll, load);
         roll.lead("etcd2");
         LocalCommand.Result run;
         LoadReport report;
@@ -97,7 +97,7 @@ final class Downgrade34IT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(report.leadership().changes()).isEqualTo(1);
         assertThat(report.writes().failed() + report.reads().failed()).isLessThanOrEqualTo(cost);
-        roll.isWholly(LAST);
+        roll.assertAllOn(LAST);
         assertNoChanges(roll);
 
         // The restart depends on the drop-in that the downgrade left in place.
@@ -107,7 +107,7 @@ final class Downgrade34IT {
                     .contains("ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE=true");
             restart(roll, host);
         }
-        roll.isWholly(LAST);
+        roll.assertAllOn(LAST);
     }
 
     /** The key format and the use of a separate WAL directory vary with the style. */
@@ -138,7 +138,7 @@ final class Downgrade34IT {
         }
         assertThat(back.status()).as(back.out() + back.err()).isZero();
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        roll.isWholly(Playbook34.OLD.toString());
+        roll.assertAllOn(Playbook34.OLD.toString());
         assertThat(roll.host("etcd1").exec("systemctl show -p Environment etcd").out())
                 .doesNotContain("NEXT_CLUSTER_VERSION_COMPATIBLE");
     }
@@ -161,7 +161,7 @@ final class Downgrade34IT {
         System.out.println(report.text());
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        roll.isWholly(LAST);
+        roll.assertAllOn(LAST);
         assertNoChanges(roll);
         restart(roll, roll.host("etcd1"));
         return report;

@@ -58,7 +58,7 @@ final class Downgrade36IT {
         }
         assertThat(down.status()).as(down.out() + down.err()).isZero();
         assertThat(down.out()).contains("experimental-watch-progress-notify-interval");
-        roll.isWholly("3.5.33");
+        roll.assertAllOn("3.5.33");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(report.leadership().changes()).isEqualTo(1);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
@@ -66,7 +66,7 @@ final class Downgrade36IT {
         LocalCommand.Result back =
                 roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-back-to-3.6.yml"), "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
-        roll.isWholly(NEW.toString());
+        roll.assertAllOn(NEW.toString());
 
         Path cancel = Command.PLAYBOOKS.resolve(TestRoll.CANCEL);
         assertThat(roll.host("etcd3").exec("systemctl stop etcd").ok()).isTrue();
@@ -82,7 +82,7 @@ final class Downgrade36IT {
         LocalCommand.Result up = roll.rappel("run", cancel, "-y");
         assertThat(up.status()).as(up.out() + up.err()).isZero();
         assertThat(up.out()).contains("written by 3.5, which crash 3.7.0 to 3.7.3");
-        roll.isWholly(OLD.toString());
+        roll.assertAllOn(OLD.toString());
     }
 
     /** The archive of the first 3.7 that can read WAL entries written by 3.5. */

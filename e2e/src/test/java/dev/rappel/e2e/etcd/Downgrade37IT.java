@@ -59,7 +59,7 @@ final class Downgrade37IT {
 
         // Baseline: the requests that a leadership transfer alone fails under this load.
         long baseline =
-                HandOver.cost(roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
+                LeadershipTransferCost.cost(roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
         roll.lead("etcd2");
 
         LoadReport report;
@@ -76,7 +76,7 @@ final class Downgrade37IT {
                 (System.nanoTime() - began) / 1e9, baseline);
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
-        roll.isWholly(NEW.toString());
+        roll.assertAllOn(NEW.toString());
         assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(report.writes().failed() + report.reads().failed())
                 .isLessThanOrEqualTo(baseline);
@@ -91,7 +91,7 @@ final class Downgrade37IT {
         LocalCommand.Result back =
                 roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
         assertThat(back.status()).as(back.out() + back.err()).isZero();
-        roll.isWholly(OLD.toString());
+        roll.assertAllOn(OLD.toString());
         assertThat(roll.keys("seed/")).isEqualTo(KEYS);
     }
 
@@ -152,7 +152,7 @@ final class Downgrade37IT {
     /** Asserts that the run's snapshot restores to a cluster of the old minor with every key. */
     private static void assertSnapshotRestores(TestRoll roll) throws Exception {
         Path file;
-        try (Stream<Path> all = Files.list(roll.folder().resolve("backups"))) {
+        try (Stream<Path> all = Files.list(roll.directory().resolve("backups"))) {
             file = all.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
         }
         JsonNode metadata = new ObjectMapper().readTree(Files.readString(Path.of(file + ".json")));

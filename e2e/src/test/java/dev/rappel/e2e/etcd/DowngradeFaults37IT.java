@@ -65,14 +65,14 @@ final class DowngradeFaults37IT {
         assertThat(roll.rolled(1)).containsExactly("etcd1");
         assertThat(roll.versions())
                 .isEqualTo(Map.of("etcd1", "3.6.14", "etcd2", "3.7.1", "etcd3", "3.7.1"));
-        assertThat(roll.cluster().status().whole()).isTrue();
+        assertThat(roll.cluster().status().isHealthy()).isTrue();
         assertThat(roll.cluster().etcdctl("put", "still", "here").ok()).isTrue();
 
         LocalCommand.Result cancel =
                 roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.CANCEL), "-y");
 
         assertThat(cancel.status()).as(cancel.out() + cancel.err()).isZero();
-        roll.isWholly(OLD.toString());
+        roll.assertAllOn(OLD.toString());
         assertThat(roll.cluster().etcdctl("get", "still").out()).isEqualTo("still\nhere\n");
     }
 
@@ -86,7 +86,7 @@ final class DowngradeFaults37IT {
         LabHost first = roll.host("etcd1");
         first.put(site.release(NEW).etcd(), "/usr/local/bin/etcd", "0755", "root:root");
         first.exec("truncate -s 3M /usr/local/bin/etcd; systemctl restart etcd");
-        assertThat(roll.cluster().status().whole()).isFalse();
+        assertThat(roll.cluster().status().isHealthy()).isFalse();
 
         LocalCommand.Result cancel =
                 roll.rappel(
@@ -97,7 +97,7 @@ final class DowngradeFaults37IT {
                         "etcd_old_archive=" + site.release(OLD).archive());
 
         assertThat(cancel.status()).as(cancel.out() + cancel.err()).isZero();
-        roll.isWholly(OLD.toString());
+        roll.assertAllOn(OLD.toString());
     }
 
     /** The member stops between plan and run; the run detects it before changing anything. */
@@ -198,7 +198,7 @@ final class DowngradeFaults37IT {
         LocalCommand.Result run = roll.runSaved("plan.json");
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
-        roll.isWholly(NEW.toString());
+        roll.assertAllOn(NEW.toString());
         Map<String, String> after = roll.processes();
         assertThat(after).containsEntry("etcd1", before.get("etcd1"));
         assertThat(after.get("etcd2")).isNotEqualTo(before.get("etcd2"));

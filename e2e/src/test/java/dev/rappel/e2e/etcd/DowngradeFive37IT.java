@@ -36,7 +36,7 @@ final class DowngradeFive37IT {
             }
             System.out.println(report.text());
             assertThat(run.status()).as(run.out() + run.err()).isZero();
-            roll.isWholly(NEW.toString());
+            roll.assertAllOn(NEW.toString());
             assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
             assertThat(report.leadership().changes()).isEqualTo(1);
             assertThat(Outage.of(roll))

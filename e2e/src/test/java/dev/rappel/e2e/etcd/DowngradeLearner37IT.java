@@ -32,7 +32,7 @@ final class DowngradeLearner37IT {
                                     ClusterSpec.of(3, OLD)
                                             .tls(TlsMode.mutual(KeyFormat.PKCS8))
                                             .withLearner())
-                            .knowing("etcd4", "etcd1", "etcd2", "etcd3");
+                            .withInventoryOf("etcd4", "etcd1", "etcd2", "etcd3");
             roll.lead("etcd2");
             URI[] voters =
                     roll.cluster().members().stream()
@@ -54,7 +54,7 @@ final class DowngradeLearner37IT {
             }
             System.out.println(report.text());
             assertThat(run.status()).as(run.out() + run.err()).isZero();
-            roll.isWholly(NEW.toString());
+            roll.assertAllOn(NEW.toString());
             assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
             assertThat(report.leadership().changes()).isEqualTo(1);
             assertThat(roll.rolled(1)).containsExactly("etcd4", "etcd1", "etcd3", "etcd2");

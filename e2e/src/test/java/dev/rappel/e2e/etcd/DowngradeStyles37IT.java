@@ -69,7 +69,7 @@ final class DowngradeStyles37IT {
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         assertThat(run.out()).contains("FastLeaseKeepAlive");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        roll.isWholly(NEW.toString());
+        roll.assertAllOn(NEW.toString());
         assertThat(roll.cluster().etcdctl("get", "rope").out()).isEqualTo("rope\nanchored\n");
         assertThat(Outage.of(roll)).hasSize(1);
     }

@@ -19,7 +19,7 @@ record FaultedRoll(TestRoll roll, Path archive) {
                                 "--yes",
                                 Command.PLAYBOOKS.resolve(playbook).toString(),
                                 "-i",
-                                roll.folder().resolve("inventory-3.yml").toString(),
+                                roll.directory().resolve("inventory-3.yml").toString(),
                                 "--reconnect",
                                 "15s"));
         if (playbook.equals(TestRoll.DOWN)) {

@@ -44,7 +44,7 @@ final class MembershipFaultsIT {
     void an_unreachable_host_is_neither_removed_nor_skipped() throws Exception {
         TestRoll roll =
                 site.cluster(ClusterSpec.of(3, TestSite.NEW))
-                        .knowing("etcd1", "etcd2", "etcd3", "etcd4");
+                        .withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
         HostFaults.inject(site.host("etcd2"), NO_SSH);
         HostFaults.inject(site.host("etcd4"), NO_SSH);
         try {
@@ -94,7 +94,7 @@ final class MembershipFaultsIT {
     void a_join_is_validated_abandoned_and_retried() throws Exception {
         TestRoll roll =
                 site.cluster(ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV))
-                        .knowing("etcd1", "etcd2");
+                        .withInventoryOf("etcd1", "etcd2");
         exec(
                 "etcd1",
                 """
@@ -145,14 +145,14 @@ final class MembershipFaultsIT {
         LabCluster.wipe(List.of(site.host("etcd2")));
 
         Path cancel = Command.PLAYBOOKS.resolve("etcd-downgrade-cancel.yml");
-        TestRoll survivors = roll.knowing("etcd1", "etcd3");
+        TestRoll survivors = roll.withInventoryOf("etcd1", "etcd3");
         run(survivors, 0, "-e", "etcd_remove=etcd2");
         LocalCommand.Result blocked = survivors.rappel("plan", cancel);
         assertThat(blocked.status()).as(blocked.out() + blocked.err()).isEqualTo(REFUSED);
         assertThat(blocked.out() + blocked.err())
                 .contains("two voters", PLAYBOOK.getFileName().toString());
 
-        TestRoll replaced = roll.knowing("etcd1", "etcd3", "etcd4");
+        TestRoll replaced = roll.withInventoryOf("etcd1", "etcd3", "etcd4");
         assertThat(run(replaced, 0))
                 .contains("enabled → off", "members run 3.6 and 3.7", "root:root");
         LocalCommand.Result back = replaced.rappel("run", cancel, "-y");

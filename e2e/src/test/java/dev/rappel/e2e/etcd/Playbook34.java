@@ -34,7 +34,7 @@ final class Playbook34 {
     private Playbook34() {}
 
     static Release release(EtcdVersion version) throws Exception {
-        return ReleaseStore.ofThisUser().get(version, ReleaseArch.here(), ProgressListener.SILENT);
+        return ReleaseStore.ofThisUser().get(version, ReleaseArch.current(), ProgressListener.SILENT);
     }
 
     /** Returns the arguments that select this release, followed by {@code more}. */

@@ -107,7 +107,7 @@ final class PrintedRemediesIT {
     void a_partial_downgrade_is_cancelled_before_upgrading_to_a_newer_patch() throws Exception {
         EtcdVersion newer = new EtcdVersion(3, 7, 4);
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
-        Path releases = Files.createDirectory(roll.folder().resolve("releases"));
+        Path releases = Files.createDirectory(roll.directory().resolve("releases"));
         for (EtcdVersion version : List.of(TestSite.NEW, newer)) {
             Path archive = site.release(version).archive();
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
@@ -125,6 +125,6 @@ final class PrintedRemediesIT {
 
         assertThat(succeeds(roll, CHANGE_VERSION, "-y", "-e", archives, "-e", "etcd_target=3.7"))
                 .contains("Cancel the downgrade");
-        roll.isWholly(newer.toString());
+        roll.assertAllOn(newer.toString());
     }
 }

@@ -72,9 +72,9 @@ enum RandomFault {
             }
             case JOURNAL_DISK_FULL -> fillJournal(scene);
             case SECOND_RUN -> {
-                Path errors = scene.roll().folder().resolve("second.txt");
+                Path errors = scene.roll().directory().resolve("second.txt");
                 List<String> words = scene.commands().words(TestRoll.DOWN);
-                FaultedRun.start(scene.roll().folder(), scene.state(), errors, words).end();
+                FaultedRun.start(scene.roll().directory(), scene.state(), errors, words).end();
             }
             case HOST_REBOOTS -> scene.shortly(new HostFault.Reboot(), 0);
             case HOST_LOSES_POWER -> scene.shortly(new HostFault.Kill(), 3);

@@ -39,7 +39,7 @@ final class RandomFaultsIT {
         site = TestSite.up("it-random", 3, options);
         roll = newCluster();
         // Detect an unresponsive host after 30 seconds, but allow a busy one time to connect.
-        Path ssh = roll.roll().folder().resolveSibling("ssh_config");
+        Path ssh = roll.roll().directory().resolveSibling("ssh_config");
         Files.writeString(
                 ssh,
                 Files.readString(ssh)
@@ -97,7 +97,7 @@ final class RandomFaultsIT {
             // The previous iteration failed.
             roll = newCluster();
         }
-        Path folder = Files.createDirectories(roll.roll().folder().resolve("turn-" + turn));
+        Path folder = Files.createDirectories(roll.roll().directory().resolve("turn-" + turn));
         new RandomTurn(roll, fault, random, folder).play();
     }
 

@@ -74,7 +74,7 @@ final class RandomTurn {
 
     private int struck(List<String> words) throws Exception {
         FaultMoment moment = fault.moment(random);
-        FaultedRun run = FaultedRun.start(roll.folder(), state, errors, words);
+        FaultedRun run = FaultedRun.start(roll.directory(), state, errors, words);
         boolean struck = moment.await(run);
         FaultScene scene = FaultScene.of(commands, run, random, state);
         System.out.printf(
@@ -117,14 +117,14 @@ final class RandomTurn {
             System.out.println(advice.text().strip().indent(4));
             words = next.get(random.nextInt(next.size()));
             seen = events.size();
-            last = ended(FaultedRun.start(roll.folder(), state, errors, words), words);
+            last = ended(FaultedRun.start(roll.directory(), state, errors, words), words);
         }
         assertThat(roll.cluster().settle(Duration.ofMinutes(2)).settled()).isTrue();
     }
 
     private String status() throws Exception {
         return LocalCommand.of(Launcher.commandLine("status"))
-                .in(roll.folder())
+                .in(roll.directory())
                 .with("RAPPEL_STATE", state.toString())
                 .expect()
                 .out();

@@ -61,7 +61,7 @@ final class RecoveryIT {
             put(roll, "lost");
         }
         Path playbook = Command.PLAYBOOKS.resolve("etcd-restore.yml");
-        String snapshot = "etcd_snapshot=" + snapshot(roll.folder());
+        String snapshot = "etcd_snapshot=" + snapshot(roll.directory());
 
         LocalCommand.Result early = roll.rappel("plan", playbook, "-e", snapshot);
         assertThat(early.status()).isEqualTo(4);
@@ -113,7 +113,7 @@ final class RecoveryIT {
 
     /** The kill may come too late, and only an unfinished run is resumed without its name. */
     private static String latestRun(TestRoll roll) throws Exception {
-        try (Stream<Path> runs = Files.list(roll.folder().resolve("state/runs"))) {
+        try (Stream<Path> runs = Files.list(roll.directory().resolve("state/runs"))) {
             return runs.map(run -> run.getFileName().toString())
                     .max(Comparator.naturalOrder())
                     .orElseThrow();
@@ -124,11 +124,11 @@ final class RecoveryIT {
     void a_new_ca_replaces_the_old_one() throws Exception {
         TestRoll roll =
                 site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
-        Path files = roll.folder().resolve("certificates");
+        Path files = roll.directory().resolve("certificates");
         CertificateAuthority old = roll.cluster().pki().orElseThrow();
         CertificateAuthority ca =
                 CertificateAuthority.create(
-                        roll.folder().resolve("new"), KeyFormat.PKCS8, Clock.systemUTC());
+                        roll.directory().resolve("new"), KeyFormat.PKCS8, Clock.systemUTC());
         issue(ca, roll.cluster().members(), files);
         Path both =
                 roll.written("both.pem", Files.readString(old.ca()) + Files.readString(ca.ca()));

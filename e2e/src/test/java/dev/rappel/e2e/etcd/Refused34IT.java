@@ -143,7 +143,7 @@ final class Refused34IT {
                 .contains("etcd 3.4.23 rejects the new options")
                 .contains("flag provided but not defined: -next-cluster-version-compatible");
         assertThat(roll.processes()).isEqualTo(before);
-        assertThat(roll.cluster().status().whole()).isTrue();
+        assertThat(roll.cluster().status().isHealthy()).isTrue();
     }
 
     /**
@@ -177,7 +177,7 @@ final class Refused34IT {
                 .contains("etcd-downgrade-3.5-to-3.4.yml");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
         assertThat(roll.rolled(1)).containsExactly("etcd1");
-        assertThat(roll.cluster().status().whole()).isTrue();
+        assertThat(roll.cluster().status().isHealthy()).isTrue();
         assertThat(roll.versions().values()).containsOnly("3.5.33");
         assertThat(roll.leader()).isEqualTo("etcd3");
         Map<String, String> after = roll.processes();

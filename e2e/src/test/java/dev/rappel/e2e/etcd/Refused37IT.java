@@ -66,7 +66,7 @@ final class Refused37IT {
     @Test
     @Order(1)
     void two_minors_in_one_step_with_a_release_for_another_architecture() throws Exception {
-        Path archive = Arm64Release.of("3.5.33", three.folder());
+        Path archive = Arm64Release.of("3.5.33", three.directory());
         String output = refused(three, "-e", "etcd_target=3.5.33", "-e", "etcd_archive=" + archive);
         assertThat(output)
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
@@ -96,7 +96,7 @@ final class Refused37IT {
     @Test
     @Order(1)
     void a_member_whose_host_is_not_in_the_inventory() throws Exception {
-        String output = refused(three.knowing("etcd1", "etcd2"));
+        String output = refused(three.withInventoryOf("etcd1", "etcd2"));
         assertThat(output)
                 .containsPattern(
                         "member etcd3 \\([0-9a-f]+, https://.*:2380\\): not on any host of this"
@@ -168,7 +168,7 @@ final class Refused37IT {
         useUpSpace(four);
         HostFaults.inject(four.host("etcd2"), new HostFault.FillDisk(DATA, LEFT));
         four.host("etcd3").exec("systemctl stop etcd");
-        Path archive = Arm64Release.of("3.5.31", four.folder());
+        Path archive = Arm64Release.of("3.5.31", four.directory());
 
         String output = refused(four, "-e", "etcd_target=3.5.31", "-e", "etcd_archive=" + archive);
 

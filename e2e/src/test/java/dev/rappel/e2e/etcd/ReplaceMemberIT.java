@@ -34,7 +34,7 @@ final class ReplaceMemberIT {
             TestRoll roll =
                     site.cluster(
                             ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
-            Path certificates = roll.folder().resolve("certs");
+            Path certificates = roll.directory().resolve("certs");
             for (String host : List.of("etcd1", "etcd4", "etcd5")) {
                 roll.cluster()
                         .pki()
@@ -48,11 +48,11 @@ final class ReplaceMemberIT {
                                     .perSecond(100))) {
                 LabHost lost = site.host("etcd1");
                 HostFaults.inject(lost, new HostFault.Kill());
-                run(roll.knowing("etcd1", "etcd2", "etcd3", "etcd4"), certificates, "etcd1");
+                run(roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4"), certificates, "etcd1");
 
                 HostFaults.undo(lost, new HostFault.Kill());
                 LabCluster.wipe(List.of(lost));
-                TestRoll all = roll.knowing("etcd1", "etcd2", "etcd3", "etcd4", "etcd5");
+                TestRoll all = roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4", "etcd5");
                 run(all, certificates, "");
                 assertThat(members(roll)).hasSize(5);
 
@@ -79,13 +79,13 @@ final class ReplaceMemberIT {
         try {
             TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW));
             assertThat(roll.cluster().etcdctl("put", "k", "kept").ok()).isTrue();
-            TestRoll alone = roll.knowing("etcd1");
+            TestRoll alone = roll.withInventoryOf("etcd1");
             LocalCommand.Result last =
-                    rappel("plan", alone, roll.folder(), "etcd1", "--detailed-exitcode");
+                    rappel("plan", alone, roll.directory(), "etcd1", "--detailed-exitcode");
             assertThat(last.status()).as(last.out() + last.err()).isEqualTo(4);
             assertThat(last.out()).contains("the only voter");
 
-            run(roll.knowing("etcd1", "etcd2"), roll.folder(), "etcd1");
+            run(roll.withInventoryOf("etcd1", "etcd2"), roll.directory(), "etcd1");
             LocalCommand.Result read =
                     site.host("etcd2")
                             .exec("/usr/local/bin/etcdctl get k; systemctl is-active etcd");
@@ -107,7 +107,7 @@ final class ReplaceMemberIT {
                             ClusterSpec.of(3, TestSite.NEW)
                                     .style(ConfigStyle.ENV)
                                     .withSeparateWal());
-            TestRoll all = roll.knowing("etcd1", "etcd2", "etcd3", "etcd4");
+            TestRoll all = roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
             URI[] urls = new URI[4];
             for (int i = 0; i < urls.length; i++) {
                 String address = site.host("etcd" + (i + 1)).address();
@@ -116,11 +116,11 @@ final class ReplaceMemberIT {
             LoadReport report;
             try (LoadClient clients =
                     LoadClient.start(roll.load("hardware/", urls).perSecond(100))) {
-                run(all, roll.folder(), "etcd1");
+                run(all, roll.directory(), "etcd1");
                 for (String next : List.of("etcd2", "etcd3")) {
                     // The host that has just left is the new hardware for the next one.
                     LabCluster.wipe(List.of(site.host(next.equals("etcd2") ? "etcd1" : "etcd2")));
-                    run(all, roll.folder(), next);
+                    run(all, roll.directory(), next);
                 }
                 report = clients.stop();
             }

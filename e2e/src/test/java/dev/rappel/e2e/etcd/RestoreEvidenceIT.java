@@ -89,7 +89,7 @@ final class RestoreEvidenceIT {
     }
 
     private static LocalCommand.Result plan(TestRoll roll, String... options) throws Exception {
-        try (Stream<Path> files = Files.list(roll.folder().resolve("backups"))) {
+        try (Stream<Path> files = Files.list(roll.directory().resolve("backups"))) {
             Path snapshot =
                     files.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
             return roll.rappel(

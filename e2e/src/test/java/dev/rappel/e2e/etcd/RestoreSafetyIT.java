@@ -76,7 +76,7 @@ final class RestoreSafetyIT {
         roll.host("etcd1").exec("systemctl stop etcd");
         Path copy =
                 Files.write(
-                        roll.folder().resolve("copy.db.gz"),
+                        roll.directory().resolve("copy.db.gz"),
                         Base64.getMimeDecoder()
                                 .decode(
                                         roll.host("etcd1")
@@ -97,7 +97,7 @@ final class RestoreSafetyIT {
     private static Path takeSnapshot(TestRoll roll) throws Exception {
         assertThat(roll.rappel("run", roll.written("take.yml", RecoveryIT.TAKE), "-y").status())
                 .isZero();
-        return RecoveryIT.snapshot(roll.folder());
+        return RecoveryIT.snapshot(roll.directory());
     }
 
     private static long revision(TestRoll roll) throws Exception {

@@ -113,7 +113,7 @@ final class ServiceGuardIT {
 
         assertThat(run(roll, 0, play(roll, "allow_outage: true", STOP))).contains("OUTAGE ALLOWED");
         run(roll, 0, play(roll, "name: Cold start", START));
-        roll.isWholly("3.7.1");
+        roll.assertAllOn("3.7.1");
     }
 
     @Test
@@ -259,7 +259,7 @@ final class ServiceGuardIT {
 
         run(roll, 0, play(roll, "name: Repair", RESTART));
 
-        roll.isWholly("3.7.1");
+        roll.assertAllOn("3.7.1");
     }
 
     @Test

@@ -82,14 +82,14 @@ final class StaticPodIT {
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
-            roll.isWholly("3.6.14");
+            roll.assertAllOn("3.6.14");
             assertSucceeds(
                     playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
             assertThat(host.exec("cat " + MANIFEST).out())
                     .isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
 
             assertSucceeds(playbook("run", TestRoll.CANCEL, "-y"));
-            roll.isWholly("3.7.1");
+            roll.assertAllOn("3.7.1");
             report = clients.stop();
         }
         assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before);
@@ -108,7 +108,7 @@ final class StaticPodIT {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             report = clients.stop();
         }
-        roll.isWholly("3.6.14");
+        roll.assertAllOn("3.6.14");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
@@ -128,6 +128,6 @@ final class StaticPodIT {
         LocalCommand.Result result = run.get();
         assertThat(first.exec("cat /proc/1/stat").out()).isNotEqualTo(boot);
         assertSucceeds(result);
-        roll.isWholly("3.6.14");
+        roll.assertAllOn("3.6.14");
     }
 }

@@ -99,7 +99,7 @@ final class StepByStepIT {
     void the_tutorial_downgrades_one_member_at_a_time_with_the_leader_last() throws Exception {
         expect(0, "run", TUTORIAL, "-y");
 
-        roll.isWholly(NEW.toString());
+        roll.assertAllOn(NEW.toString());
         assertRolledWithLeaderLast();
         assertThat(expect(0, "plan", TUTORIAL, "--detailed-exitcode").out()).contains("No changes");
     }
@@ -123,7 +123,7 @@ final class StepByStepIT {
         String repairAndStop = "rm \"$1\" && systemctl daemon-reload && systemctl stop etcd";
         assertThat(roll.host("etcd1").exec(repairAndStop, dropIn).ok()).isTrue();
         expect(0, "run", TUTORIAL, "-y");
-        roll.isWholly(NEW.toString());
+        roll.assertAllOn(NEW.toString());
     }
 
     @Test
@@ -142,7 +142,7 @@ final class StepByStepIT {
 
         expect(0, "run", playbook, "-y");
 
-        roll.isWholly(OLD.toString());
+        roll.assertAllOn(OLD.toString());
         assertRolledWithLeaderLast();
     }
 

@@ -59,9 +59,9 @@ final class Styles34IT {
         folder = Files.createTempDirectory(LAB);
         labs.down(LAB, ProgressListener.SILENT);
         ReleaseStore store = ReleaseStore.ofThisUser();
-        old = store.get(new EtcdVersion(3, 4, 23), ReleaseArch.here(), ProgressListener.SILENT);
+        old = store.get(new EtcdVersion(3, 4, 23), ReleaseArch.current(), ProgressListener.SILENT);
         Release next =
-                store.get(new EtcdVersion(3, 5, 33), ReleaseArch.here(), ProgressListener.SILENT);
+                store.get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT);
         lab =
                 labs.up(
                         LabSpec.of(LAB, HostOptions.standard(), STYLES.length),
@@ -80,7 +80,7 @@ final class Styles34IT {
                                     .flag("pre-vote", "false"),
                             List.of(host(i)),
                             next,
-                            lab.hosts().folder().path().resolve(STYLES[i].word()),
+                            lab.hosts().directory().path().resolve(STYLES[i].word()),
                             ProgressListener.SILENT));
         }
     }

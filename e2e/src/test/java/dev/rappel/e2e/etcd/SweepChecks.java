@@ -151,7 +151,7 @@ final class SweepChecks {
             }
         }
         Path inventory =
-                site.inventory(members, Files.createDirectory(roll.folder().resolve("members")));
+                site.inventory(members, Files.createDirectory(roll.directory().resolve("members")));
         Outcome outcome =
                 operator.run(
                         List.of(

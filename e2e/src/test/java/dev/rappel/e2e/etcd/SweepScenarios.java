@@ -95,9 +95,9 @@ final class SweepScenarios {
     private static Preparation step(EtcdVersion from, EtcdVersion to) {
         return site -> {
             TestRoll roll = site.cluster(ClusterSpec.of(3, from));
-            return Stage.of(roll, () -> roll.isWholly(to.toString()), archive(site, to))
+            return Stage.of(roll, () -> roll.assertAllOn(to.toString()), archive(site, to))
                     .withRollback(
-                            () -> roll.isWholly(from.toString()),
+                            () -> roll.assertAllOn(from.toString()),
                             Map.of("OLD_ARCHIVE", site.release(from).archive().toString()));
         };
     }
@@ -106,23 +106,23 @@ final class SweepScenarios {
         return site -> {
             TestRoll roll = site.cluster(ClusterSpec.of(3, original));
             run(roll, downgrade, archive(site, lower));
-            return Stage.of(roll, () -> roll.isWholly(original.toString()));
+            return Stage.of(roll, () -> roll.assertAllOn(original.toString()));
         };
     }
 
     private static Stage twoMinorsDown(TestSite site) throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7_4));
-        Path releases = Files.createDirectory(roll.folder().resolve("releases"));
+        Path releases = Files.createDirectory(roll.directory().resolve("releases"));
         for (EtcdVersion version : List.of(V3_5_36, V3_6_14, V3_7_4)) {
             Path archive = site.release(version).archive();
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
         }
         return Stage.of(
                         roll,
-                        () -> roll.isWholly(V3_5_36.toString()),
+                        () -> roll.assertAllOn(V3_5_36.toString()),
                         "etcd_target=" + V3_5_36,
                         "etcd_archives=" + releases)
-                .withRollback(() -> roll.isWholly(V3_7_4.toString()), Map.of());
+                .withRollback(() -> roll.assertAllOn(V3_7_4.toString()), Map.of());
     }
 
     private static Stage restore(TestSite site) throws Exception {
@@ -138,11 +138,11 @@ final class SweepScenarios {
                     assertThat(etcdctl(roll, "get", "k", "--print-value-only"))
                             .isEqualTo("in the snapshot");
                 },
-                "etcd_snapshot=" + RecoveryIT.snapshot(roll.folder()));
+                "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory()));
     }
 
     private static Stage replaceLost(TestSite site) throws Exception {
-        TestRoll roll = plain(site).knowing("etcd2", "etcd3", "etcd4");
+        TestRoll roll = plain(site).withInventoryOf("etcd2", "etcd3", "etcd4");
         LabCluster.wipe(List.of(site.host("etcd1")));
         return Stage.of(
                         roll,
@@ -152,14 +152,14 @@ final class SweepScenarios {
     }
 
     private static Stage grow(TestSite site) throws Exception {
-        TestRoll roll = plain(site).knowing("etcd1", "etcd2", "etcd3", "etcd4");
+        TestRoll roll = plain(site).withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
         return Stage.of(roll, () -> assertVoters(roll, "etcd1", "etcd2", "etcd3", "etcd4"))
                 .withRollback(() -> assertVoters(roll, "etcd1", "etcd2", "etcd3"), Map.of());
     }
 
     /** The leader moves to a new host. */
     private static Stage move(TestSite site) throws Exception {
-        TestRoll roll = plain(site).knowing("etcd1", "etcd2", "etcd3", "etcd4");
+        TestRoll roll = plain(site).withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4");
         roll.lead("etcd1");
         return Stage.of(
                         roll,
@@ -179,14 +179,14 @@ final class SweepScenarios {
 
     private static Stage renewCertificates(TestSite site) throws Exception {
         TestRoll roll = withTls(site);
-        Path files = roll.folder().resolve("certificates");
+        Path files = roll.directory().resolve("certificates");
         RecoveryIT.issue(roll.cluster().pki().orElseThrow(), roll.cluster().members(), files);
         return Stage.of(roll, () -> assertCertificates(roll, files), "etcd_certificates=" + files);
     }
 
     private static Stage trustNewCa(TestSite site) throws Exception {
         TestRoll roll = withTls(site);
-        Path files = roll.folder().resolve("certificates");
+        Path files = roll.directory().resolve("certificates");
         CertificateAuthority old = roll.cluster().pki().orElseThrow();
         String oldCa = Files.readString(old.ca()).strip();
         String newCa = Files.readString(newCa(roll, files).ca()).strip();
@@ -209,7 +209,7 @@ final class SweepScenarios {
 
     private static Stage dropOldCa(TestSite site) throws Exception {
         TestRoll roll = withTls(site);
-        Path files = roll.folder().resolve("certificates");
+        Path files = roll.directory().resolve("certificates");
         CertificateAuthority ca = newCa(roll, files);
         String folder = "etcd_certificates=" + files;
         run(roll, "etcd-renew-certificates", folder); // trusts both CAs
@@ -227,7 +227,7 @@ final class SweepScenarios {
     private static CertificateAuthority newCa(TestRoll roll, Path files) throws Exception {
         CertificateAuthority ca =
                 CertificateAuthority.create(
-                        roll.folder().resolve("new-ca"), KeyFormat.PKCS8, Clock.systemUTC());
+                        roll.directory().resolve("new-ca"), KeyFormat.PKCS8, Clock.systemUTC());
         RecoveryIT.issue(ca, roll.cluster().members(), files);
         return ca;
     }

@@ -65,7 +65,7 @@ private boolean completed = true;
         this.site = site;
         this.scenario = scenario;
         this.stage = scenario.preparation().prepare(site);
-        this.operator = new SweepOperator(stage.roll().folder());
+        this.operator = new SweepOperator(stage.roll().directory());
         this.checks = new SweepChecks(scenario, stage.roll(), operator);
         this.intended = command("run", stage.roll().inventory());
     }
@@ -223,7 +223,7 @@ assertThat(operator.run(intended).exit()).as("exit code of the second restore").
                 Stream.concat(checks.inventoryHosts(site).stream(), otherHost.stream()).toList();
         Path mixed =
                 site.inventory(
-                        hosts, Files.createDirectory(stage.roll().folder().resolve("mixed")));
+                        hosts, Files.createDirectory(stage.roll().directory().resolve("mixed")));
 
         notes.add(
                 "the run on two clusters exited with "

@@ -49,14 +49,14 @@ final class TestRoll {
 
     private final LabCluster cluster;
     private final TestSite site;
-    private final Path folder;
+    private final Path directory;
     private final Path inventory;
     private final Instant made = Instant.now();
 
     TestRoll(LabCluster cluster, TestSite site, Path folder, Path inventory) {
         this.cluster = cluster;
         this.site = site;
-        this.folder = folder;
+        this.directory = folder;
         this.inventory = inventory;
     }
 
@@ -70,8 +70,8 @@ final class TestRoll {
     }
 
     /** The command's working directory. */
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     Path inventory() {
@@ -96,9 +96,9 @@ final class TestRoll {
     }
 
     /** Returns a copy whose inventory has only these hosts. */
-    TestRoll knowing(String... names) throws Failure, IOException {
-        Path few = site.inventory(known(List.of(names)), folder);
-        return new TestRoll(cluster, site, folder, few);
+    TestRoll withInventoryOf(String... names) throws Failure, IOException {
+        Path few = site.inventory(known(List.of(names)), directory);
+        return new TestRoll(cluster, site, directory, few);
     }
 
     List<String> hosts() {
@@ -122,7 +122,7 @@ final class TestRoll {
             all.addAll(List.of("-e", "etcd_archive=" + site.release(TestSite.NEW).archive()));
         }
         all.addAll(Arrays.asList(arguments));
-        return new Command(folder).run(all);
+        return new Command(directory).run(all);
     }
 
     /**
@@ -135,17 +135,17 @@ final class TestRoll {
                 new ArrayList<>(
                         List.of("run", playbook.toString(), "-y", "-i", inventory.toString()));
         all.addAll(Arrays.asList(arguments));
-        new Command(folder).killAt(event, all);
+        new Command(directory).killAt(event, all);
     }
 
     LocalCommand.Result resume(String... arguments) throws Failure, InterruptedException {
-        return new Command(folder)
+        return new Command(directory)
                 .run(Stream.concat(Stream.of("resume", "-y"), Stream.of(arguments)).toList());
     }
 
-    /** {@code rappel run PLAN}, of a plan that was saved in {@link #folder}. */
+    /** {@code rappel run PLAN}, of a plan that was saved in {@link #directory}. */
     LocalCommand.Result runSaved(String plan) throws Failure, InterruptedException {
-        return new Command(folder).run(List.of("run", "-y", plan));
+        return new Command(directory).run(List.of("run", "-y", plan));
     }
 
     LocalCommand.Result plan(String... arguments) throws Failure, InterruptedException {
@@ -178,7 +178,7 @@ final class TestRoll {
 
     /** Writes a file to the command's working directory. */
     Path written(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text);
+        return Files.writeString(directory.resolve(name), text);
     }
 
     /** Waits for the condition, and fails if the run ends first. */
@@ -204,12 +204,12 @@ final class TestRoll {
 
     /** Whether the second play, the roll, has begun with its first batch. */
     boolean isRolling() throws Exception {
-        return new Command(folder).notes().isRolling();
+        return new Command(directory).notes().isRolling();
     }
 
     /** The hosts of the successful batches of the given play, in order. */
     List<String> rolled(int play) throws Exception {
-        return new Command(folder).notes().rolled(play);
+        return new Command(directory).notes().rolled(play);
     }
 
     /** The etcd version that each member runs, by host. */
@@ -229,7 +229,7 @@ final class TestRoll {
     }
 
     /** Asserts that the cluster settles with all members on this version. */
-    void isWholly(String version) throws Failure, InterruptedException {
+    void assertAllOn(String version) throws Failure, InterruptedException {
         ClusterStatus status = cluster.settle(Duration.ofSeconds(60));
         assertThat(status.members().stream().flatMap(m -> m.answer().stream()))
                 .hasSize(hosts().size())
@@ -243,7 +243,7 @@ final class TestRoll {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {
             ClusterStatus now = cluster.status();
-            if (now.whole() && now.members().stream().allMatch(m -> m.unit().equals("active"))) {
+            if (now.isHealthy() && now.members().stream().allMatch(m -> m.unit().equals("active"))) {
                 return now.leader().orElseThrow().name();
             }
             assertThat(System.nanoTime()).as("deadline for " + now).isLessThan(end);

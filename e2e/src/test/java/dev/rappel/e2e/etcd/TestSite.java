@@ -9,7 +9,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
@@ -27,7 +27,7 @@ final class TestSite {
     static final EtcdVersion OLD = new EtcdVersion(3, 7, 1);
     static final EtcdVersion NEW = new EtcdVersion(3, 6, 14);
 
-    private final CacheFolder cache = CacheFolder.ofThisUser();
+    private final CacheDirectory cache = CacheDirectory.ofThisUser();
     private final ReleaseStore store = ReleaseStore.ofThisUser();
     private final String name;
     private final DockerCli docker;
@@ -65,7 +65,7 @@ final class TestSite {
     }
 
     Release release(EtcdVersion version) throws Failure, InterruptedException {
-        return store.get(version, ReleaseArch.here(), ProgressListener.SILENT);
+        return store.get(version, ReleaseArch.current(), ProgressListener.SILENT);
     }
 
     /**
@@ -81,14 +81,14 @@ final class TestSite {
         }
         // A member of an earlier, larger cluster would go on looking for the others.
         LabCluster.wipe(hosts.targets().subList(spec.hosts(), hosts.targets().size()));
-        Path folder = hosts.folder().path().resolve("cluster-" + ++clusters);
+        Path folder = hosts.directory().path().resolve("cluster-" + ++clusters);
         Files.createDirectories(folder);
         LabCluster cluster =
                 LabCluster.start(
                         spec,
                         members,
                         release(spec.version()),
-                        hosts.folder().path(),
+                        hosts.directory().path(),
                         ProgressListener.SILENT);
         cluster.settle(Duration.ofSeconds(60));
         return new TestRoll(cluster, this, folder, inventory(members, folder));
@@ -98,7 +98,7 @@ final class TestSite {
     LabCluster otherCluster(String host, EtcdVersion version)
             throws Failure, InterruptedException, IOException {
         Path folder =
-                Files.createDirectories(hosts.folder().path().resolve("cluster-" + ++clusters));
+                Files.createDirectories(hosts.directory().path().resolve("cluster-" + ++clusters));
         return LabCluster.start(
                 ClusterSpec.of(1, version),
                 List.of(host(host)),
@@ -121,9 +121,9 @@ final class TestSite {
             text.append("      ansible_user: ").append(host.user()).append('\n');
         }
         text.append("  vars:\n    ansible_ssh_common_args: -F ")
-                .append(hosts.folder().sshConfig())
+                .append(hosts.directory().sshConfig())
                 .append("\n    ansible_ssh_private_key_file: ")
-                .append(hosts.folder().key())
+                .append(hosts.directory().key())
                 .append('\n');
         Path file = folder.resolve("inventory-" + members.size() + ".yml");
         Files.writeString(file, text);

@@ -34,7 +34,7 @@ final class Tunnel implements AutoCloseable {
                                 List.of(
                                         "ssh",
                                         "-F",
-                                        host.folder().sshConfig().toString(),
+                                        host.directory().sshConfig().toString(),
                                         "-o",
                                         "BatchMode=yes",
                                         "-o",

@@ -32,7 +32,7 @@ final class UpgradeIT {
             throws Exception {
 
         TestRoll roll = site.cluster(ClusterSpec.of(3, Playbook34.TOO_OLD));
-        Path releases = Files.createDirectory(roll.folder().resolve("releases"));
+        Path releases = Files.createDirectory(roll.directory().resolve("releases"));
         for (EtcdVersion version : List.of(OLD_35, NEW_36, NEW_37)) {
             Path archive = site.release(version).archive();
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
@@ -79,7 +79,7 @@ final class UpgradeIT {
                         "-e",
                         "etcd_archive=" + site.release(patch).archive());
         assertThat(done.status()).as(done.out() + done.err()).isZero();
-        roll.isWholly(patch.toString());
+        roll.assertAllOn(patch.toString());
     }
 
     private static void changeVersion(TestRoll roll, EtcdVersion target) throws Exception {
@@ -88,7 +88,7 @@ final class UpgradeIT {
                 List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
         LocalCommand.Result done = roll.rappel("run", playbook, with(arguments, "-y"));
         assertThat(done.status()).as(done.out() + done.err()).isZero();
-        roll.isWholly(target.toString());
+        roll.assertAllOn(target.toString());
         LocalCommand.Result again =
                 roll.rappel("plan", playbook, with(arguments, "--detailed-exitcode"));
         assertThat(again.status()).as(again.out() + again.err()).isZero();
@@ -107,6 +107,6 @@ final class UpgradeIT {
         assertThat(done.out()).contains(old);
         assertThat(roll.host("etcd1").exec("test -e " + old).ok()).isFalse();
         assertThat(roll.host("etcd1").exec("ls /var/lib/rappel/etcd").out()).doesNotContain("3.");
-        roll.isWholly("3.7.4");
+        roll.assertAllOn("3.7.4");
     }
 }

@@ -164,7 +164,7 @@ public sealed interface Event {
      * @param arguments the digest of the task's arguments
      * @param done what the acts returned
      */
-    record Receipt(String arguments, Value.Fields done) {}
+    record Receipt(String arguments, Value.MapValue done) {}
 
     /** The host rejected a started act without running any of it. */
     record ActRefused(Instant at, TaskPlace place, int number) implements Event {}
@@ -175,7 +175,7 @@ public sealed interface Event {
      * @param result the value for {@code register}
      * @param facts the published facts and set variables, by name
      */
-    record ResultKnown(Instant at, TaskPlace place, Value.Fields result, Value.Fields facts)
+    record ResultKnown(Instant at, TaskPlace place, Value.MapValue result, Value.MapValue facts)
             implements Event {}
 
     record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took)
@@ -230,10 +230,10 @@ public sealed interface Event {
     record HostLost(Instant at, String host, Failure failure) implements Event {}
 
     /** The current metrics of a background task, as returned by {@code sample}. */
-    record Sampled(Instant at, String name, Value.Fields figures) implements Event {}
+    record Sampled(Instant at, String name, Value.MapValue figures) implements Event {}
 
     /** A background task has ended; {@code saw} holds its final measurements. */
-    record BackgroundEnded(Instant at, String name, Value.Fields saw, List<String> summary)
+    record BackgroundEnded(Instant at, String name, Value.MapValue saw, List<String> summary)
             implements Event {
         public BackgroundEnded {
             summary = List.copyOf(summary);

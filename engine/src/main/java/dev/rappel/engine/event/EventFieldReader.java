@@ -35,7 +35,7 @@ record EventFieldReader(JsonNode node) {
         return node.path(field).asText();
     }
 
-    Optional<String> some(String field) {
+    Optional<String> optionalText(String field) {
         return node.has(field) ? Optional.of(text(field)) : Optional.empty();
     }
 
@@ -53,7 +53,7 @@ record EventFieldReader(JsonNode node) {
         return node.path(field).intValue();
     }
 
-    boolean truth(String field) {
+    boolean bool(String field) {
         return node.path(field).booleanValue();
     }
 
@@ -61,14 +61,14 @@ record EventFieldReader(JsonNode node) {
         return Duration.ofMillis(Math.round(node.path(field).doubleValue() * 1000));
     }
 
-    <E extends Enum<E>> E word(String field, Class<E> type) {
+    <E extends Enum<E>> E enumValue(String field, Class<E> type) {
         return Enum.valueOf(type, text(field).toUpperCase(Locale.ROOT));
     }
 
-    Value.Fields fields(String field) {
-        return node.has(field) && ValueJson.read(node.get(field)) instanceof Value.Fields fields
+    Value.MapValue fields(String field) {
+        return node.has(field) && ValueJson.read(node.get(field)) instanceof Value.MapValue fields
                 ? fields
-                : new Value.Fields(new LinkedHashMap<>());
+                : new Value.MapValue(new LinkedHashMap<>());
     }
 
     Plan plan(String field) {
@@ -91,7 +91,7 @@ record EventFieldReader(JsonNode node) {
     }
 
     Optional<Event.Receipt> receipt() {
-        return some("arguments").map(arguments -> new Event.Receipt(arguments, fields("done")));
+        return optionalText("arguments").map(arguments -> new Event.Receipt(arguments, fields("done")));
     }
 
     Undo undo(String field) {
@@ -103,25 +103,25 @@ record EventFieldReader(JsonNode node) {
     }
 
     GuardVerdict verdict() {
-        Value.Fields seen = fields("seen");
-        return truth("allowed")
+        Value.MapValue seen = fields("seen");
+        return bool("allowed")
                 ? new GuardVerdict.Allowed(seen)
                 : new GuardVerdict.Denied(
                         node.has("reason")
-                                ? word("reason", GuardVerdict.Reason.class)
+                                ? enumValue("reason", GuardVerdict.Reason.class)
                                 : GuardVerdict.Reason.PRECONDITION,
                         text("why"),
                         text("help"),
                         seen);
     }
 
-    Optional<Failure> someFailure(String field) {
+    Optional<Failure> optionalFailure(String field) {
         return node.has(field) ? Optional.of(failure(field)) : Optional.empty();
     }
 
     Failure failure(String field) {
         EventFieldReader failure = new EventFieldReader(node.path(field));
-        return Failure.of(failure.word("kind", Failure.Kind.class), failure.text("what"))
+        return Failure.of(failure.enumValue("kind", Failure.Kind.class), failure.text("what"))
                 .why(failure.text("why"))
                 .help(failure.text("help"))
                 .evidence(failure.texts("evidence"));
@@ -134,7 +134,7 @@ record EventFieldReader(JsonNode node) {
             hosts.add(
                     new HostSummary(
                             host.text("host"),
-                            host.word("standing", HostStatus.class),
+                            host.enumValue("standing", HostStatus.class),
                             host.count("changed"),
                             host.count("same"),
                             host.count("skipped")));
@@ -146,7 +146,7 @@ record EventFieldReader(JsonNode node) {
         return objects(field)
                 .map(command ->
                         new NextCommand(
-                                command.word("purpose", NextCommand.Purpose.class),
+                                command.enumValue("purpose", NextCommand.Purpose.class),
                                 command.texts("arguments"),
                                 command.inputs()))
                 .toList();
@@ -157,11 +157,11 @@ record EventFieldReader(JsonNode node) {
                 .map(EventFieldReader::new)
                 .map(rollback ->
                         new RollbackRecipe(
-                                rollback.some("playbook"),
+                                rollback.optionalText("playbook"),
                                 rollback.texts("variables"),
                                 rollback.inputs(),
                                 rollback.texts("dropped"),
-                                rollback.some("hosts_variable")));
+                                rollback.optionalText("hosts_variable")));
     }
 
     private List<RollbackRecipe.Input> inputs() {

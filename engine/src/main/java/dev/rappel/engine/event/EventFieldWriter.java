@@ -68,14 +68,14 @@ final class EventFieldWriter {
         return this;
     }
 
-    EventFieldWriter truth(String field, boolean truth) {
+    EventFieldWriter bool(String field, boolean truth) {
         node.put(field, truth);
         return this;
     }
 
     /** Writes a boolean field only if it is true. */
     EventFieldWriter mark(String field, boolean truth) {
-        return truth ? truth(field, true) : this;
+        return truth ? bool(field, true) : this;
     }
 
     EventFieldWriter seconds(String field, Duration time) {
@@ -83,7 +83,7 @@ final class EventFieldWriter {
         return this;
     }
 
-    EventFieldWriter word(String field, Enum<?> constant) {
+    EventFieldWriter enumValue(String field, Enum<?> constant) {
         node.put(field, constant.name().toLowerCase(Locale.ROOT));
         return this;
     }
@@ -117,10 +117,10 @@ final class EventFieldWriter {
 
     private ObjectNode brief(Act act) {
         return new EventFieldWriter(secrets, journal)
-                .word("kind", act.kind())
+                .enumValue("kind", act.kind())
                 .text("subject", act.subject())
                 .text("description", act.description())
-                .truth("disrupts", act.disrupts())
+                .bool("disrupts", act.disrupts())
                 .node();
     }
 
@@ -155,10 +155,10 @@ final class EventFieldWriter {
 
     EventFieldWriter verdict(GuardVerdict verdict) {
         switch (verdict) {
-            case GuardVerdict.Allowed _ -> truth("allowed", true);
+            case GuardVerdict.Allowed _ -> bool("allowed", true);
             case GuardVerdict.Denied denied ->
-                    truth("allowed", false)
-                            .word("reason", denied.reason())
+                    bool("allowed", false)
+                            .enumValue("reason", denied.reason())
                             .text("why", denied.why())
                             .text("help", denied.help());
         }
@@ -176,7 +176,7 @@ final class EventFieldWriter {
     }
 
     static ObjectNode failure(EventFieldWriter to, Failure failure) {
-        return to.word("kind", failure.kind())
+        return to.enumValue("kind", failure.kind())
                 .text("what", failure.what())
                 .text("why", failure.why())
                 .text("help", failure.help())
@@ -190,7 +190,7 @@ final class EventFieldWriter {
             list.add(
                     new EventFieldWriter(secrets, journal)
                             .text("host", host.host())
-                            .word("standing", host.standing())
+                            .enumValue("standing", host.standing())
                             .number("changed", host.changed())
                             .number("same", host.same())
                             .number("skipped", host.skipped())
@@ -204,7 +204,7 @@ final class EventFieldWriter {
         for (NextCommand command : commands) {
             list.add(
                     new EventFieldWriter(secrets, journal)
-                            .word("purpose", command.purpose())
+                            .enumValue("purpose", command.purpose())
                             .texts("arguments", command.arguments())
                             .text("line", command.line())
                             .inputs(command.inputs())

@@ -47,7 +47,7 @@ public final class EventJson {
                             .number("play", e.play())
                             .text("title", e.title())
                             .texts("hosts", e.hosts())
-                            .truth("rolls", e.rolls());
+                            .bool("rolls", e.rolls());
             case Event.OrderDecided e ->
                     to.event("order_decided", e)
                             .number("play", e.play())
@@ -58,7 +58,7 @@ public final class EventJson {
                     to.event("batch_confirmed", e)
                             .number("play", e.play())
                             .texts("hosts", e.hosts())
-                            .truth("yes", e.yes());
+                            .bool("yes", e.yes());
             case Event.BatchStarted e ->
                     to.event("batch_started", e)
                             .number("play", e.play())
@@ -71,7 +71,7 @@ public final class EventJson {
                             .number("number", e.number())
                             .texts("hosts", e.hosts())
                             .seconds("took", e.took())
-                            .truth("well", e.well());
+                            .bool("well", e.well());
             case Event.HostDone e ->
                     to.event("host_done", e).number("play", e.play()).text("host", e.host());
             case Event.TaskStarted e -> to.event("task_started", e).place(e.place());
@@ -118,7 +118,7 @@ public final class EventJson {
             case Event.TaskEnded e ->
                     to.event("task_ended", e)
                             .place(e.place())
-                            .word("end", e.end())
+                            .enumValue("end", e.end())
                             .text("note", e.note())
                             .seconds("took", e.took());
             case Event.TaskFailed e ->
@@ -130,7 +130,7 @@ public final class EventJson {
             case Event.UndoEnded e -> {
                 to.event("undo_ended", e)
                         .text("host", e.host())
-                        .truth("well", e.stuck().isEmpty())
+                        .bool("well", e.stuck().isEmpty())
                         .failure("failure", e.stuck());
                 if (!e.left().isEmpty()) {
                     to.texts("left", e.left());
@@ -157,7 +157,7 @@ public final class EventJson {
             case Event.RunEnded e ->
                     to.event("run_ended", e)
                             .text("run", e.run())
-                            .truth("well", e.failure().isEmpty())
+                            .bool("well", e.failure().isEmpty())
                             .hosts("hosts", e.hosts())
                             .failure("failure", e.failure())
                             .commands("next", e.next())
@@ -200,17 +200,17 @@ public final class EventJson {
                             e.count("play"),
                             e.text("title"),
                             e.texts("hosts"),
-                            e.truth("rolls"));
+                            e.bool("rolls"));
             case "order_decided" ->
                     new Event.OrderDecided(
-                            at, e.count("play"), e.some("part"), e.texts("hosts"), e.texts("last"));
+                            at, e.count("play"), e.optionalText("part"), e.texts("hosts"), e.texts("last"));
             case "batch_confirmed" ->
-                    new Event.BatchConfirmed(at, e.count("play"), e.texts("hosts"), e.truth("yes"));
+                    new Event.BatchConfirmed(at, e.count("play"), e.texts("hosts"), e.bool("yes"));
             case "batch_started" ->
                     new Event.BatchStarted(
                             at,
                             e.count("play"),
-                            e.some("part"),
+                            e.optionalText("part"),
                             e.count("number"),
                             e.texts("hosts"));
             case "batch_ended" ->
@@ -220,7 +220,7 @@ public final class EventJson {
                             e.count("number"),
                             e.texts("hosts"),
                             e.seconds("took"),
-                            e.truth("well"));
+                            e.bool("well"));
             case "host_done" -> new Event.HostDone(at, e.count("play"), e.text("host"));
             case "task_started" -> new Event.TaskStarted(at, e.place());
             case "says" -> new Event.Progress(at, e.place(), e.text("text"));
@@ -232,20 +232,20 @@ public final class EventJson {
                             e.place(),
                             e.text("on"),
                             e.text("module"),
-                            e.some("user"),
+                            e.optionalText("user"),
                             e.acts("acts"),
                             e.undo("undo"));
             case "guarded" -> new Event.GuardAsked(at, e.place(), e.act("act"), e.verdict());
             case "act_started" ->
                     new Event.ActStarted(
-                            at, e.place(), e.count("number"), e.act("act"), e.truth("remedy"));
+                            at, e.place(), e.count("number"), e.act("act"), e.bool("remedy"));
             case "act_ended" ->
                     new Event.ActEnded(
                             at,
                             e.place(),
                             e.count("number"),
                             e.act("act"),
-                            e.truth("remedy"),
+                            e.bool("remedy"),
                             e.seconds("took"),
                             e.receipt());
             case "act_refused" -> new Event.ActRefused(at, e.place(), e.count("number"));
@@ -255,7 +255,7 @@ public final class EventJson {
                     new Event.TaskEnded(
                             at,
                             e.place(),
-                            e.word("end", TaskEnd.class),
+                            e.enumValue("end", TaskEnd.class),
                             e.text("note"),
                             e.seconds("took"));
             case "task_failed" -> new Event.TaskFailed(at, e.place(), e.failure("failure"));
@@ -265,9 +265,9 @@ public final class EventJson {
                     new Event.UndoEnded(
                             at,
                             e.text("host"),
-                            e.someFailure("failure"),
+                            e.optionalFailure("failure"),
                             e.texts("left"),
-                            e.truth("partly"),
+                            e.bool("partly"),
                             e.seconds("took"));
             case "rollback_changed" -> new Event.RollbackChanged(at, e.rollback("rollback"));
             case "soaking" -> new Event.SoakStarted(at, e.count("play"), e.seconds("time"));
@@ -284,7 +284,7 @@ public final class EventJson {
                             at,
                             e.text("run"),
                             e.hosts("hosts"),
-                            e.someFailure("failure"),
+                            e.optionalFailure("failure"),
                             e.commands("next"),
                             e.seconds("took"));
             default -> throw new IllegalArgumentException("unknown event: " + name);

@@ -14,7 +14,7 @@ public interface EventListener {
      * How long the end of a run waits for this listener while it makes no progress. The default is
      * effectively unlimited, so that a slow reader loses no output.
      */
-    default Duration patience() {
+    default Duration drainTimeout() {
         return Duration.ofDays(365);
     }
 }

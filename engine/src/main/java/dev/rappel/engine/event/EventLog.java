@@ -27,7 +27,7 @@ public final class EventLog {
     }
 
     /** Emits an event without syncing it to disk. */
-    public synchronized void tell(Event event) {
+    public synchronized void emit(Event event) {
         journal.write(event);
         dispatch(event);
     }
@@ -39,19 +39,19 @@ public final class EventLog {
      * @throws Failure of kind FAILED if it cannot be synced to disk; the event is then not
      *     dispatched
      */
-    public synchronized void keep(Event event) throws Failure {
+    public synchronized void emitDurably(Event event) throws Failure {
         journal.write(event);
         journal.sync(event);
         dispatch(event);
     }
 
     /**
-     * Like {@link #keep}, but returns the failure instead of throwing, for work that must proceed
+     * Like {@link #emitDurably}, but returns the failure instead of throwing, for work that must proceed
      * regardless.
      *
      * @return why the event could not be journaled; empty on success
      */
-    public synchronized Optional<Failure> keepIfPossible(Event event) {
+    public synchronized Optional<Failure> tryEmitDurably(Event event) {
         Optional<Failure> failure = Optional.empty();
         try {
             journal.write(event);
@@ -65,14 +65,14 @@ public final class EventLog {
 
     private void dispatch(Event event) {
         state.apply(event);
-        queue.tell(event);
+        queue.add(event);
     }
 
     /**
      * Waits until the listener has processed all events so far, or has stalled for longer than its
      * timeout.
      */
-    public void settle() {
-        queue.settle();
+    public void flush() {
+        queue.flush();
     }
 }

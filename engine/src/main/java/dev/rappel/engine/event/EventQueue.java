@@ -33,7 +33,7 @@ final class EventQueue {
         this.listener = listener;
     }
 
-    void tell(Event event) {
+    void add(Event event) {
         executor.execute(() -> {
             try {
                 listener.on(event);
@@ -48,13 +48,13 @@ final class EventQueue {
      * Waits until the listener has processed all queued events, or has stalled for longer than its
      * timeout. Uninterruptible; preserves the interrupt status.
      */
-    void settle() {
+    void flush() {
         CompletableFuture<Void> drained = CompletableFuture.runAsync(() -> {}, executor);
         long before;
         do {
             before = delivered.get();
             drained.copy()
-                    .completeOnTimeout(null, listener.patience().toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(null, listener.drainTimeout().toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } while (!drained.isDone() && delivered.get() > before);
     }

@@ -75,7 +75,7 @@ final class FirstJournalFormat {
                                     Optional.empty(),
                                     line.texts("hosts"),
                                     line.texts("last")));
-            case "confirm" -> add(new Event.BatchConfirmed(at, play, List.of(), line.truth("yes")));
+            case "confirm" -> add(new Event.BatchConfirmed(at, play, List.of(), line.bool("yes")));
             case "batch" -> {
                 line.texts("hosts").forEach(host -> idleSince.put(host, at));
                 add(
@@ -95,7 +95,7 @@ final class FirstJournalFormat {
                                 place(line),
                                 line.text("on"),
                                 line.text("module"),
-                                line.some("become"),
+                                line.optionalText("become"),
                                 line.acts("acts"),
                                 line.undo("undo")));
             }
@@ -107,7 +107,7 @@ final class FirstJournalFormat {
                                 place(line),
                                 line.count("act"),
                                 act(line),
-                                line.some("remedy").isPresent()));
+                                line.optionalText("remedy").isPresent()));
             }
             case "done" ->
                     add(
@@ -116,7 +116,7 @@ final class FirstJournalFormat {
                                     place(line),
                                     line.count("act"),
                                     act(line),
-                                    line.some("remedy").isPresent(),
+                                    line.optionalText("remedy").isPresent(),
                                     since(actStarts, line)));
             case "refused" -> add(new Event.ActRefused(at, place(line), line.count("act")));
             case "guard" -> {
@@ -133,7 +133,7 @@ final class FirstJournalFormat {
                             new Event.TaskEnded(
                                     at,
                                     place(line),
-                                    line.word("end", TaskEnd.class),
+                                    line.enumValue("end", TaskEnd.class),
                                     "",
                                     since(idleSince, line)));
             case "undo" -> {
@@ -146,7 +146,7 @@ final class FirstJournalFormat {
                             new Event.UndoEnded(
                                     at,
                                     line.text("host"),
-                                    line.truth("well")
+                                    line.bool("well")
                                             ? Optional.empty()
                                             : Optional.of(
                                                     Failure.of(
@@ -177,7 +177,7 @@ final class FirstJournalFormat {
 
     private void batchEnded(Instant at, EventFieldReader line) {
         List<String> hosts = line.texts("hosts");
-        boolean succeeded = line.truth("well");
+        boolean succeeded = line.bool("well");
         if (succeeded) {
             hosts.forEach(host -> add(new Event.HostDone(at, play, host)));
         }
@@ -194,7 +194,7 @@ final class FirstJournalFormat {
                     hosts.add(new HostSummary(host.getKey(), status, 0, 0, 0));
                 });
         Optional<Failure> failure =
-                line.truth("well")
+                line.bool("well")
                         ? Optional.empty()
                         : Optional.of(failure(line.text("failure"), line));
         add(new Event.RunEnded(at, run, hosts, failure, List.of(), Duration.ZERO));
@@ -208,7 +208,7 @@ final class FirstJournalFormat {
 
     /** Either one of the change's acts, by its number, or a guard's remedy. */
     private Act act(EventFieldReader line) {
-        return line.some("remedy").isPresent()
+        return line.optionalText("remedy").isPresent()
                 ? line.act("remedy")
                 : changes.getOrDefault(place(line), List.of()).get(line.count("act"));
     }

@@ -32,10 +32,10 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     /** The progress of a run. */
     public sealed interface State {
         /** The run's process is still alive. */
-        record AtWork() implements State {}
+        record Running() implements State {}
 
         /** The run's process was killed, or its machine went down. */
-        record BrokenOff() implements State {}
+        record Killed() implements State {}
 
         /**
          * The run exited on its own.
@@ -116,7 +116,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
      */
     public List<NextCommand> next() {
         // The journal's secrets are masked already.
-        return isDone() || state() instanceof State.AtWork
+        return isDone() || state() instanceof State.Running
                 ? List.of()
                 : new NextCommands(plan(), new KnownSecrets())
                         .afterStop(name(), RunState.after(events));
@@ -157,14 +157,14 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
             return new State.Ended(ended.failure());
         }
         if (isAlive(start.process(), began())) {
-            return new State.AtWork();
+            return new State.Running();
         }
         return events.stream()
                 .filter(Event.JournalBroken.class::isInstance)
                 .map(Event.JournalBroken.class::cast)
                 .findFirst()
                 .<State>map(broken -> new State.Ended(Optional.of(journalFailure(broken))))
-                .orElseGet(State.BrokenOff::new);
+                .orElseGet(State.Killed::new);
     }
 
     /**
@@ -174,9 +174,9 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
      */
     public Optional<Failure> failure(ZoneId zone) {
         return switch (state()) {
-            case State.AtWork() -> Optional.empty();
+            case State.Running() -> Optional.empty();
             case State.Ended(Optional<Failure> failure) -> failure;
-            case State.BrokenOff() -> Optional.of(killedFailure(zone));
+            case State.Killed() -> Optional.of(killedFailure(zone));
         };
     }
 

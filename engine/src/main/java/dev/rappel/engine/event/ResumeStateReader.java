@@ -82,7 +82,7 @@ final class ResumeStateReader {
                         : change);
     }
 
-    private void finish(Event.TaskPlace place, Optional<String> arguments, Value.Fields done) {
+    private void finish(Event.TaskPlace place, Optional<String> arguments, Value.MapValue done) {
         List<Act> acts = Objects.requireNonNull(ended.remove(place));
         finished.add(
                 new FinishedChange(
@@ -97,7 +97,7 @@ final class ResumeStateReader {
                         false));
     }
 
-    private void record(Event.TaskPlace place, Value.Fields result) {
+    private void record(Event.TaskPlace place, Value.MapValue result) {
         String module = plan.plays().get(place.play()).tasks().get(place.task()).module();
         results.add(
                 new ResumeState.TaskResult(

@@ -305,7 +305,7 @@ final class CelErrorText {
     /** Returns the declared type of a dotted path; empty for any other expression. */
     private Optional<ValueType> typeOf(CelExpr node) {
         return AstWalker.path(node)
-                .flatMap(scope::hosts)
+                .flatMap(scope::resolve)
                 .flatMap(reached -> {
                     Optional<ValueType> type = Optional.of(reached.declared().type());
                     for (String field : reached.fields()) {
@@ -318,23 +318,23 @@ final class CelErrorText {
     private static Optional<ValueType> step(ValueType type, String field) {
         return switch (type) {
             case ValueType.Secret secret -> step(secret.of(), field);
-            case ValueType.Fields fields -> Optional.ofNullable(fields.fields().get(field));
+            case ValueType.MapType fields -> Optional.ofNullable(fields.fields().get(field));
             case ValueType.Table table -> Optional.of(table.of());
-            case ValueType.Simple _, ValueType.Items _, ValueType.Choice _ -> Optional.empty();
+            case ValueType.Simple _, ValueType.ListType _, ValueType.Choice _ -> Optional.empty();
         };
     }
 
     private static List<String> fieldNames(ValueType type) {
         return switch (type) {
             case ValueType.Secret secret -> fieldNames(secret.of());
-            case ValueType.Fields fields -> List.copyOf(fields.fields().keySet());
+            case ValueType.MapType fields -> List.copyOf(fields.fields().keySet());
             case ValueType.Simple simple ->
                     switch (simple) {
                         case VERSION -> List.of("major", "minor", "patch");
                         case SIZE -> List.of("bytes");
                         default -> List.of();
                     };
-            case ValueType.Items _, ValueType.Table _, ValueType.Choice _ -> List.of();
+            case ValueType.ListType _, ValueType.Table _, ValueType.Choice _ -> List.of();
         };
     }
 

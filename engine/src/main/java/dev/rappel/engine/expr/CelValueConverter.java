@@ -41,8 +41,8 @@ final class CelValueConverter {
                 }
                 yield word;
             }
-            case ValueType.Items items -> {
-                if (!(value instanceof Value.Items list)) {
+            case ValueType.ListType items -> {
+                if (!(value instanceof Value.ListValue list)) {
                     throw typeMismatch(name, type);
                 }
                 List<Object> all = new ArrayList<>();
@@ -50,7 +50,7 @@ final class CelValueConverter {
                 yield all;
             }
             case ValueType.Table table -> fields(name, value, type, _ -> table.of());
-            case ValueType.Fields fields ->
+            case ValueType.MapType fields ->
                     fields(
                             name,
                             value,
@@ -66,7 +66,7 @@ final class CelValueConverter {
             Value value,
             ValueType type,
             java.util.function.Function<String, ValueType> typeOf) {
-        if (!(value instanceof Value.Fields fields)) {
+        if (!(value instanceof Value.MapValue fields)) {
             throw typeMismatch(name, type);
         }
         Map<String, Object> all = new LinkedHashMap<>();
@@ -78,8 +78,8 @@ final class CelValueConverter {
     private static Object simple(String name, Value value, ValueType.Simple type) {
         return switch (type) {
             case TEXT, MODE, PATH -> text(name, value, type);
-            case WHOLE -> {
-                if (value instanceof Value.Whole whole) {
+            case INT -> {
+                if (value instanceof Value.Int whole) {
                     yield whole.number();
                 }
                 throw typeMismatch(name, type);
@@ -87,7 +87,7 @@ final class CelValueConverter {
             case DECIMAL ->
                     switch (value) {
                         case Value.Decimal decimal -> decimal.number();
-                        case Value.Whole whole -> (double) whole.number();
+                        case Value.Int whole -> (double) whole.number();
                         default -> throw typeMismatch(name, type);
                     };
             case BOOL -> {
@@ -105,7 +105,7 @@ final class CelValueConverter {
             case SIZE ->
                     switch (value) {
                         case DataSize size -> new CelDataSize(size);
-                        case Value.Whole whole when whole.number() >= 0 ->
+                        case Value.Int whole when whole.number() >= 0 ->
                                 new CelDataSize(new DataSize(whole.number(), whole.written()));
                         default ->
                                 DataSize.parse(text(name, value, type))
@@ -132,7 +132,7 @@ final class CelValueConverter {
     private static Object untyped(String name, Value value) {
         return switch (value) {
             case Value.Text text -> text.text();
-            case Value.Whole whole -> whole.number();
+            case Value.Int whole -> whole.number();
             case Value.Decimal decimal when decimal.isLongWhole() -> decimal.written();
             case Value.Decimal decimal -> decimal.number();
             case Value.Bool bool -> bool.truth();
@@ -140,8 +140,8 @@ final class CelValueConverter {
             case VersionNumber version -> new CelVersion(version);
             case DataSize size -> new CelDataSize(size);
             case FileMode mode -> mode.written();
-            case Value.Items _ -> toCel(name, value, new ValueType.Items(ValueType.Simple.ANY));
-            case Value.Fields _ -> toCel(name, value, new ValueType.Table(ValueType.Simple.ANY));
+            case Value.ListValue _ -> toCel(name, value, new ValueType.ListType(ValueType.Simple.ANY));
+            case Value.MapValue _ -> toCel(name, value, new ValueType.Table(ValueType.Simple.ANY));
             case Value.Nothing _ -> NullValue.NULL_VALUE;
             case Value.Secret secret -> untyped(name, secret.reveal());
         };
@@ -158,7 +158,7 @@ final class CelValueConverter {
     static Value fromCel(Object result) {
         return switch (result) {
             case Boolean truth -> new Value.Bool(truth);
-            case Long number -> new Value.Whole(number);
+            case Long number -> new Value.Int(number);
             case Double number -> new Value.Decimal(number);
             case String text -> new Value.Text(text);
             case CelVersion version -> version.version();
@@ -167,14 +167,14 @@ final class CelValueConverter {
             case Instant instant -> new Value.Text(instant.toString());
             case NullValue _ -> new Value.Nothing();
             case List<?> list ->
-                    new Value.Items(
+                    new Value.ListValue(
                             list.stream()
                                     .map(item -> CelValueConverter.fromCel((Object) item))
                                     .toList());
             case Map<?, ?> map -> {
                 var fields = new LinkedHashMap<String, Value>();
                 map.forEach((key, value) -> fields.put(String.valueOf(key), fromCel(value)));
-                yield new Value.Fields(fields);
+                yield new Value.MapValue(fields);
             }
             default ->
                     throw new EvaluationError(
@@ -188,9 +188,9 @@ final class CelValueConverter {
     static boolean holdsSecret(Value value) {
         return switch (value) {
             case Value.Secret _ -> true;
-            case Value.Items items ->
+            case Value.ListValue items ->
                     items.items().stream().anyMatch(CelValueConverter::holdsSecret);
-            case Value.Fields fields ->
+            case Value.MapValue fields ->
                     fields.fields().values().stream().anyMatch(CelValueConverter::holdsSecret);
             case Value.Scalar _, Value.Nothing _ -> false;
         };

@@ -133,7 +133,7 @@ public final class Expression {
 
     private static void follow(
             String name, Value value, String path, SequencedMap<String, Value> read) {
-        if (!name.equals(path) && value instanceof Value.Fields(var fields)) {
+        if (!name.equals(path) && value instanceof Value.MapValue(var fields)) {
             String next = path.substring(name.length() + 1).split("\\.", 2)[0];
             Value inner = fields.get(next);
             if (inner != null) {

@@ -145,7 +145,7 @@ final class LiteralCheck {
                         && name.call().function().equals("string")
                         && name.call().args().size() == 1;
         Optional<String> path = AstWalker.path(converted ? name.call().args().getFirst() : name);
-        Optional<ValueType> type = path.flatMap(scope::hosts).flatMap(LiteralCheck::typeOf);
+        Optional<ValueType> type = path.flatMap(scope::resolve).flatMap(LiteralCheck::typeOf);
         if (number.isEmpty() || (!converted && type.filter(LiteralCheck::isText).isEmpty())) {
             return;
         }
@@ -180,7 +180,7 @@ final class LiteralCheck {
         Optional<String> text = text(word);
         Optional<ValueType.Choice> choice =
                 AstWalker.path(name)
-                        .flatMap(scope::hosts)
+                        .flatMap(scope::resolve)
                         .flatMap(LiteralCheck::typeOf)
                         .flatMap(LiteralCheck::asChoice);
         if (text.isEmpty() || choice.isEmpty() || choice.get().words().contains(text.get())) {
@@ -205,11 +205,11 @@ final class LiteralCheck {
                                                         + "`")));
     }
 
-    private static Optional<ValueType> typeOf(NameScope.Reached reached) {
+    private static Optional<ValueType> typeOf(NameScope.Resolved reached) {
         ValueType type = reached.declared().type();
         for (String field : reached.fields()) {
             ValueType plain = type instanceof ValueType.Secret secret ? secret.of() : type;
-            if (!(plain instanceof ValueType.Fields fields)
+            if (!(plain instanceof ValueType.MapType fields)
                     || !fields.fields().containsKey(field)) {
                 return Optional.empty();
             }

@@ -168,7 +168,7 @@ final class NameCheck {
     }
 
     private void resolve(String root, String path, CelExpr whole, CelExpr first) {
-        Optional<NameScope.Reached> reached = scope.hosts(path);
+        Optional<NameScope.Resolved> reached = scope.resolve(path);
         if (reached.isPresent()) {
             used.put(reached.get().declared().name(), reached.get().declared());
             return;

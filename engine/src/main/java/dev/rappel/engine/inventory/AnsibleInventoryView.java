@@ -37,16 +37,16 @@ public final class AnsibleInventoryView {
         group(top, shown, new HashSet<>(), all);
         SequencedMap<String, Value> vars = new LinkedHashMap<>();
         for (Host host : hosts) {
-            Value.Fields own = vars(inventory.vars(host).values());
+            Value.MapValue own = vars(inventory.vars(host).values());
             if (!own.fields().isEmpty()) {
                 vars.put(host.name(), own);
             }
         }
         SequencedMap<String, Value> meta = new LinkedHashMap<>();
-        meta.put("hostvars", new Value.Fields(vars));
+        meta.put("hostvars", new Value.MapValue(vars));
         meta.put("profile", new Value.Text("inventory_legacy"));
-        all.put("_meta", new Value.Fields(meta));
-        return json(new Value.Fields(all));
+        all.put("_meta", new Value.MapValue(meta));
+        return json(new Value.MapValue(all));
     }
 
     private void group(
@@ -57,7 +57,7 @@ public final class AnsibleInventoryView {
         }
         put(fields, "children", group.children());
         if (!fields.isEmpty()) {
-            all.put(group.name(), new Value.Fields(fields));
+            all.put(group.name(), new Value.MapValue(fields));
         }
         for (String child : group.children()) {
             Optional<HostGroup> childGroup = inventory.group(child);
@@ -69,7 +69,7 @@ public final class AnsibleInventoryView {
 
     private static void put(SequencedMap<String, Value> fields, String name, List<String> names) {
         if (!names.isEmpty()) {
-            fields.put(name, new Value.Items(names.stream().<Value>map(Value.Text::new).toList()));
+            fields.put(name, new Value.ListValue(names.stream().<Value>map(Value.Text::new).toList()));
         }
     }
 
@@ -78,10 +78,10 @@ public final class AnsibleInventoryView {
         return json(vars(inventory.vars(host).values()));
     }
 
-    private static Value.Fields vars(SequencedMap<String, Value> values) {
+    private static Value.MapValue vars(SequencedMap<String, Value> values) {
         SequencedMap<String, Value> own = new LinkedHashMap<>(values);
         own.keySet().removeAll(VariableNameCheck.BUILT_IN);
-        return new Value.Fields(own);
+        return new Value.MapValue(own);
     }
 
     private static String json(Value value) {
@@ -124,7 +124,7 @@ public final class AnsibleInventoryView {
         if (vars) {
             SequencedMap<String, Value> own = inventory.vars(group).values();
             if (group.priority() != 1) {
-                own.put("ansible_group_priority", new Value.Whole(group.priority()));
+                own.put("ansible_group_priority", new Value.Int(group.priority()));
             }
             vars(own, depth + 1, lines);
         }

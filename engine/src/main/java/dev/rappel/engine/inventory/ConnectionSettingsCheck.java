@@ -20,11 +20,11 @@ import java.util.SequencedSet;
  */
 public final class ConnectionSettingsCheck {
     /** Identifies a problem independently of the hosts it affects. */
-    private record Mistake(DiagnosticCode code, Optional<SourceSpan> span) {}
+    private record ProblemKey(DiagnosticCode code, Optional<SourceSpan> span) {}
 
     private final IgnoredAnsibleConfig config;
-    private final Map<Mistake, Diagnostic> first = new LinkedHashMap<>();
-    private final Map<Mistake, SequencedSet<String>> hosts = new LinkedHashMap<>();
+    private final Map<ProblemKey, Diagnostic> first = new LinkedHashMap<>();
+    private final Map<ProblemKey, SequencedSet<String>> hosts = new LinkedHashMap<>();
 
     public ConnectionSettingsCheck() {
         this(Path.of(""));
@@ -79,7 +79,7 @@ public final class ConnectionSettingsCheck {
     }
 
     private void add(Host host, Diagnostic diagnostic) {
-        Mistake problem = new Mistake(diagnostic.code(), diagnostic.span());
+        ProblemKey problem = new ProblemKey(diagnostic.code(), diagnostic.span());
         first.putIfAbsent(problem, diagnostic);
         hosts.computeIfAbsent(problem, m -> new LinkedHashSet<>()).add(host.name());
     }

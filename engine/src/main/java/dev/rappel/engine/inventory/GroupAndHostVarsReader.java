@@ -30,7 +30,7 @@ final class GroupAndHostVarsReader {
 
     /** The variables found in a directory, by group and by host. */
     record Found(
-            Path folder,
+            Path directory,
             Map<String, VariableLayers.Layer> groups,
             Map<String, VariableLayers.Layer> hosts) {
         void addGroup(List<VariableLayers.Layer> layers, String name) {
@@ -56,7 +56,7 @@ final class GroupAndHostVarsReader {
     Found read(Inventory.Members members, List<Found> previous, DiagnosticCollector problems) {
         Path varsPath = folder.toAbsolutePath().normalize();
         return previous.stream()
-                .filter(found -> found.folder().equals(varsPath))
+                .filter(found -> found.directory().equals(varsPath))
                 .findFirst()
                 .orElseGet(() -> read(varsPath, members, problems));
     }
@@ -86,7 +86,7 @@ final class GroupAndHostVarsReader {
             return Map.of();
         }
         // One listing instead of four file system lookups per host.
-        Set<String> entries = new TreeSet<>(FolderListing.of(varsPath, problems));
+        Set<String> entries = new TreeSet<>(DirectoryListing.of(varsPath, problems));
         Map<String, VariableLayers.Layer> layers = new LinkedHashMap<>();
         if (entries.isEmpty()) {
             return layers;
@@ -149,7 +149,7 @@ final class GroupAndHostVarsReader {
                         Diagnostic.Severity.WARNING,
                         InventoryErrorCode.SHADOWED_FILE,
                         "`"
-                                + FolderListing.shown(file)
+                                + DirectoryListing.shown(file)
                                 + "` is ignored because `"
                                 + chosen.getFileName()
                                 + (directory ? "/" : "")
@@ -170,15 +170,15 @@ final class GroupAndHostVarsReader {
             problems.add(
                     Diagnostic.error(
                             InventoryErrorCode.TOO_LARGE,
-                            "`" + FolderListing.shown(directory) + "` is nested too deeply"));
+                            "`" + DirectoryListing.shown(directory) + "` is nested too deeply"));
             return;
         }
-        for (String name : FolderListing.of(directory, problems)) {
+        for (String name : DirectoryListing.of(directory, problems)) {
             if (name.startsWith(".") || name.endsWith("~")) {
                 continue;
             }
             Path path = directory.resolve(name);
-            String extension = FolderListing.ending(name);
+            String extension = DirectoryListing.extension(name);
             if (Files.isDirectory(path)) {
                 if (extension.isEmpty()) {
                     collect(path, depth + 1, found, problems);

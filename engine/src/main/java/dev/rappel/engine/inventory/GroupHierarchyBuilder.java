@@ -124,9 +124,9 @@ final class GroupHierarchyBuilder {
         }
         Diagnostic found =
                 edges.isEmpty()
-                        ? Diagnostic.error(InventoryErrorCode.GROUP_CIRCLE, "groups form a cycle")
+                        ? Diagnostic.error(InventoryErrorCode.GROUP_CYCLE, "groups form a cycle")
                         : Diagnostic.error(
-                                InventoryErrorCode.GROUP_CIRCLE,
+                                InventoryErrorCode.GROUP_CYCLE,
                                 "groups form a cycle: "
                                         + String.join(" → ", cycle)
                                         + " → "

@@ -67,7 +67,7 @@ record HostNameAndPort(String name, int from, String port) {
      * used in host patterns, file names and {@code ssh} arguments, so characters that are special
      * there are rejected.
      */
-    static Optional<String> objection(String name) {
+    static Optional<String> validationError(String name) {
         if (name.isEmpty()) {
             return Optional.of("a host name cannot be empty");
         }

@@ -55,7 +55,7 @@ public record HostPattern(String text, List<Part> parts) {
             Sign sign, String text, Names names, Optional<Positions> positions, SourceSpan span) {}
 
     /** The maximum length of a pattern, far beyond any written by hand. */
-    static final int LONGEST = 10_000;
+    static final int MAX_LENGTH = 10_000;
 
     public HostPattern {
         parts = List.copyOf(parts);

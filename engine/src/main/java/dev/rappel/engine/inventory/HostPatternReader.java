@@ -49,12 +49,12 @@ final class HostPatternReader {
                     "specify hosts, groups or `all`");
             return Optional.empty();
         }
-        if (text.length() > HostPattern.LONGEST) {
+        if (text.length() > HostPattern.MAX_LENGTH) {
             report(
                     InventoryErrorCode.TOO_LARGE,
                     0,
                     text.length(),
-                    "the pattern is longer than " + HostPattern.LONGEST + " characters",
+                    "the pattern is longer than " + HostPattern.MAX_LENGTH + " characters",
                     "list the names in a file, one per line, and use `--limit @file`");
             return Optional.empty();
         }
@@ -124,7 +124,7 @@ final class HostPatternReader {
         }
         HostNameAndPort split = HostNameAndPort.split(inner);
         if (!split.port().isEmpty()
-                && HostNameAndPort.objection(withoutBrackets(split.name())).isEmpty()) {
+                && HostNameAndPort.validationError(withoutBrackets(split.name())).isEmpty()) {
             report(
                     InventoryErrorCode.AMBIGUOUS_PATTERN,
                     whole.from(),

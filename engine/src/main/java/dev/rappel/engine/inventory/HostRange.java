@@ -21,11 +21,11 @@ final class HostRange {
      * @param from the start offset of the error in the name
      * @param to its end offset
      */
-    record Wrong(InventoryErrorCode code, int from, int to, String title, String help)
+    record Invalid(InventoryErrorCode code, int from, int to, String title, String help)
             implements Expansion {}
 
     /** One bracketed range: its offsets in the name and its values. */
-    private record Run(
+    private record Range(
             int from, int to, long begin, long end, long step, int width, boolean letters) {
         long size() {
             return (end - begin) / step + 1;
@@ -41,13 +41,13 @@ final class HostRange {
         }
     }
 
-    private static final class WrongRange extends Exception {
+    private static final class InvalidRangeException extends Exception {
         private static final long serialVersionUID = 1L;
-        private final transient Wrong wrong;
+        private final transient Invalid wrong;
 
-        WrongRange(int from, int to, String title, String help) {
+        InvalidRangeException(int from, int to, String title, String help) {
             super(title, null, false, false);
-            this.wrong = new Wrong(InventoryErrorCode.BAD_RANGE, from, to, title, help);
+            this.wrong = new Invalid(InventoryErrorCode.BAD_RANGE, from, to, title, help);
         }
     }
 
@@ -63,12 +63,12 @@ final class HostRange {
             return new Names(List.of(name));
         }
         try {
-            List<Run> runs = runs(name);
+            List<Range> runs = runs(name);
             long total = 1;
-            for (Run run : runs) {
+            for (Range run : runs) {
                 total = run.size() > maxNames ? Long.MAX_VALUE : total * run.size();
                 if (total > maxNames) {
-                    return new Wrong(
+                    return new Invalid(
                             InventoryErrorCode.TOO_LARGE,
                             runs.getFirst().from(),
                             runs.getLast().to(),
@@ -79,14 +79,14 @@ final class HostRange {
             List<String> names = new ArrayList<>((int) total);
             collect(name, runs, 0, 0, new StringBuilder(), names);
             return new Names(names);
-        } catch (WrongRange e) {
+        } catch (InvalidRangeException e) {
             return e.wrong;
         }
     }
 
     private static void collect(
             String name,
-            List<Run> runs,
+            List<Range> runs,
             int next,
             int from,
             StringBuilder head,
@@ -95,7 +95,7 @@ final class HostRange {
             names.add(head + name.substring(from));
             return;
         }
-        Run run = runs.get(next);
+        Range run = runs.get(next);
         int length = head.length();
         for (long i = 0; i < run.size(); i++) {
             head.append(name, from, run.from()).append(run.text(i));
@@ -104,34 +104,34 @@ final class HostRange {
         }
     }
 
-    private static List<Run> runs(String name) throws WrongRange {
-        List<Run> runs = new ArrayList<>();
+    private static List<Range> runs(String name) throws InvalidRangeException {
+        List<Range> runs = new ArrayList<>();
         int at = 0;
         while (true) {
             int open = name.indexOf('[', at);
             int stray = name.indexOf(']', at);
             if (stray >= 0 && (open < 0 || stray < open)) {
-                throw new WrongRange(stray, stray + 1, "`]` without `[`", "write `name[1:9]`");
+                throw new InvalidRangeException(stray, stray + 1, "`]` without `[`", "write `name[1:9]`");
             }
             if (open < 0) {
                 return runs;
             }
             if (stray < 0) {
-                throw new WrongRange(
+                throw new InvalidRangeException(
                         open,
                         name.length(),
                         "this range has no closing bracket",
                         "add the closing `]`");
             }
             if (runs.size() == 8) {
-                throw new WrongRange(open, stray + 1, "more than eight ranges in one name", "");
+                throw new InvalidRangeException(open, stray + 1, "more than eight ranges in one name", "");
             }
             runs.add(run(name, open, stray + 1));
             at = stray + 1;
         }
     }
 
-    private static Run run(String name, int from, int to) throws WrongRange {
+    private static Range run(String name, int from, int to) throws InvalidRangeException {
         String inner = name.substring(from + 1, to - 1);
         String range = "`[" + inner + "]`";
         String[] bounds = inner.split(":", -1);
@@ -146,17 +146,17 @@ final class HostRange {
                             : inner.matches("[0-9]+-[0-9]+")
                                     ? "write `[" + inner.replace('-', ':') + "]`"
                                     : "write `[first:last]` or `[first:last:step]`, such as `[01:10]`";
-            throw new WrongRange(from, to, range + " is not a range", help);
+            throw new InvalidRangeException(from, to, range + " is not a range", help);
         }
         String first = bounds[0].isEmpty() ? "0" : bounds[0];
         String last = bounds[1];
         if (last.isEmpty()) {
-            throw new WrongRange(
+            throw new InvalidRangeException(
                     from, to, range + " has no end", "add the upper bound: `[" + first + ":9]`");
         }
         long step = bounds.length == 2 ? 1 : number(bounds[2]);
         if (step < 1) {
-            throw new WrongRange(
+            throw new InvalidRangeException(
                     from,
                     to,
                     "the step of " + range + " is not a positive integer",
@@ -167,18 +167,18 @@ final class HostRange {
             int begin = LETTERS.indexOf(first);
             int end = last.length() == 1 ? LETTERS.indexOf(last) : -1;
             if (end < 0) {
-                throw new WrongRange(
+                throw new InvalidRangeException(
                         from,
                         to,
                         range + " starts with a letter but does not end with one",
                         "write `[a:f]`");
             }
-            return ordered(new Run(from, to, begin, end, step, 0, true), range);
+            return ordered(new Range(from, to, begin, end, step, 0, true), range);
         }
         long begin = number(first);
         long end = number(last);
         if (begin < 0 || end < 0) {
-            throw new WrongRange(
+            throw new InvalidRangeException(
                     from,
                     to,
                     range + " is not a range of numbers or of single letters",
@@ -186,18 +186,18 @@ final class HostRange {
         }
         int width = first.length() > 1 && first.startsWith("0") ? first.length() : 0;
         if (width > 0 && width != last.length()) {
-            throw new WrongRange(
+            throw new InvalidRangeException(
                     from,
                     to,
                     "the bounds of " + range + " have different numbers of digits",
                     "zero-pad both bounds to the same width: `[01:10]`");
         }
-        return ordered(new Run(from, to, begin, end, step, width, false), range);
+        return ordered(new Range(from, to, begin, end, step, width, false), range);
     }
 
-    private static Run ordered(Run run, String range) throws WrongRange {
+    private static Range ordered(Range run, String range) throws InvalidRangeException {
         if (run.end() < run.begin()) {
-            throw new WrongRange(
+            throw new InvalidRangeException(
                     run.from(),
                     run.to(),
                     range + " is reversed and matches no hosts",

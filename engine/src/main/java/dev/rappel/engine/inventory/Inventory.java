@@ -45,7 +45,7 @@ public final class Inventory {
     private final List<GroupAndHostVarsReader.Found> besidePlaybook;
 
     /** Computed lazily and cached, since every host's connection variables may refer to it. */
-    private volatile Value.@Nullable Fields groupsValue;
+    private volatile Value.@Nullable MapValue groupsValue;
 
     Inventory(
             Members members,
@@ -197,12 +197,12 @@ public final class Inventory {
                                 "inventory_hostname", new Value.Text(host.name()), span),
                         new InventoryVariable(
                                 "inventory_hostname_short", new Value.Text(shortName), span),
-                        new InventoryVariable("group_names", new Value.Items(groups), span)));
+                        new InventoryVariable("group_names", new Value.ListValue(groups), span)));
     }
 
     /** Returns the built-in variable {@code groups}, which maps each group to its host names. */
-    public Value.Fields groupsValue() {
-        Value.Fields known = groupsValue;
+    public Value.MapValue groupsValue() {
+        Value.MapValue known = groupsValue;
         if (known != null) {
             return known;
         }
@@ -210,9 +210,9 @@ public final class Inventory {
         for (HostGroup group : groups()) {
             List<Value> names =
                     hostsOf(group).stream().<Value>map(h -> new Value.Text(h.name())).toList();
-            groups.put(group.name(), new Value.Items(names));
+            groups.put(group.name(), new Value.ListValue(names));
         }
-        Value.Fields computed = new Value.Fields(groups);
+        Value.MapValue computed = new Value.MapValue(groups);
         groupsValue = computed;
         return computed;
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InventoryDraft {
     /** More hosts than this indicate a mistyped range. */
-    static final int MOST_HOSTS = 100_000;
+    static final int MAX_HOSTS = 100_000;
 
     static final class DraftGroup {
         final String name;
@@ -72,7 +72,7 @@ final class InventoryDraft {
         return Objects.requireNonNull(groups.get(name), name);
     }
 
-    int said() {
+    int entryCount() {
         return entryCount;
     }
 
@@ -121,7 +121,7 @@ final class InventoryDraft {
         if (child.equals(HostGroup.ALL)) {
             problems.add(
                     Diagnostic.error(
-                                    InventoryErrorCode.GROUP_CIRCLE,
+                                    InventoryErrorCode.GROUP_CYCLE,
                                     "`all` contains every group and cannot be a child of `"
                                             + parent.name
                                             + "`",
@@ -130,7 +130,7 @@ final class InventoryDraft {
         } else if (child.equals(parent.name)) {
             problems.add(
                     Diagnostic.error(
-                                    InventoryErrorCode.GROUP_CIRCLE,
+                                    InventoryErrorCode.GROUP_CYCLE,
                                     "group `" + child + "` is its own child",
                                     span)
                             .help("remove it here"));
@@ -147,9 +147,9 @@ final class InventoryDraft {
         HostNameAndPort split = HostNameAndPort.split(written);
         SourceSpan all = positions.at(0, written.length());
         List<String> names =
-                switch (HostRange.expand(split.name(), MOST_HOSTS)) {
+                switch (HostRange.expand(split.name(), MAX_HOSTS)) {
                     case HostRange.Names found -> found.names();
-                    case HostRange.Wrong invalid -> {
+                    case HostRange.Invalid invalid -> {
                         Diagnostic bad =
                                 Diagnostic.error(
                                         invalid.code(),
@@ -164,7 +164,7 @@ final class InventoryDraft {
         if (names.isEmpty()) {
             return List.of();
         }
-        Optional<String> reason = HostNameAndPort.objection(names.getFirst());
+        Optional<String> reason = HostNameAndPort.validationError(names.getFirst());
         if (reason.isPresent()) {
             problems.add(badName(split.name(), reason.get(), all));
             return List.of();
@@ -174,7 +174,7 @@ final class InventoryDraft {
         for (String name : names) {
             DraftHost host = hosts.get(name);
             if (host == null) {
-                if (hosts.size() >= MOST_HOSTS) {
+                if (hosts.size() >= MAX_HOSTS) {
                     tooMany(all);
                     return found;
                 }
@@ -197,7 +197,7 @@ final class InventoryDraft {
             problems.add(
                     Diagnostic.error(
                             InventoryErrorCode.TOO_LARGE,
-                            "the inventory has more than " + MOST_HOSTS + " hosts",
+                            "the inventory has more than " + MAX_HOSTS + " hosts",
                             span));
         }
     }
@@ -240,7 +240,7 @@ final class InventoryDraft {
                             .help("a port is a number from 1 to 65535"));
             return Optional.empty();
         }
-        Value number = new Value.Whole(split.portNumber().getAsInt());
+        Value number = new Value.Int(split.portNumber().getAsInt());
         return Optional.of(new InventoryVariable("ansible_port", number, span));
     }
 

@@ -12,7 +12,7 @@ public enum InventoryErrorCode implements DiagnosticCode {
     NO_HOSTS("R0203"),
     BAD_SECTION("R0204"),
     UNDEFINED_GROUP("R0205"),
-    GROUP_CIRCLE("R0206"),
+    GROUP_CYCLE("R0206"),
     BAD_HOST_NAME("R0207"),
     BAD_RANGE("R0208"),
     BAD_PORT("R0209"),

@@ -73,8 +73,8 @@ public final class InventoryReader {
     /** Reads an in-memory inventory, whose name determines its format. */
     public static Inventory read(SourceText source, DiagnosticCollector problems) {
         InventoryReader reader = new InventoryReader(problems);
-        reader.text(source, FolderListing.ending(source.name()), true);
-        reader.draft.undefined.settle(reader.draft);
+        reader.text(source, DirectoryListing.extension(source.name()), true);
+        reader.draft.undefined.resolve(reader.draft);
         return Inventory.of(reader.draft, List.of());
     }
 
@@ -82,7 +82,7 @@ public final class InventoryReader {
         int first = problems.size();
         List<String> emptySources = new ArrayList<>();
         for (String source : sources) {
-            int before = draft.said();
+            int before = draft.entryCount();
             int problemsBefore = problems.size();
             Optional<Path> given = path(source);
             if (given.isEmpty()) {
@@ -99,11 +99,11 @@ public final class InventoryReader {
                 varsReaders.add(new GroupAndHostVarsReader(parent == null ? Path.of("") : parent));
                 file(path, true);
             }
-            if (draft.said() == before && problems.size() == problemsBefore) {
+            if (draft.entryCount() == before && problems.size() == problemsBefore) {
                 emptySources.add(source);
             }
         }
-        draft.undefined.settle(draft);
+        draft.undefined.resolve(draft);
         emptySources.forEach(this::noHosts);
         if (draft.hosts.isEmpty() && problems.size() == first && !sources.isEmpty()) {
             noHosts(String.join(", ", sources));
@@ -203,10 +203,10 @@ public final class InventoryReader {
             problems.add(
                     Diagnostic.error(
                             InventoryErrorCode.TOO_LARGE,
-                            "`" + FolderListing.shown(directory) + "` is nested too deeply"));
+                            "`" + DirectoryListing.shown(directory) + "` is nested too deeply"));
             return;
         }
-        for (String name : FolderListing.of(directory, problems)) {
+        for (String name : DirectoryListing.of(directory, problems)) {
             if (name.startsWith(".")
                     || IGNORED_NAMES.contains(name)
                     || IGNORED_SUFFIXES.stream().anyMatch(name::endsWith)) {
@@ -225,23 +225,23 @@ public final class InventoryReader {
      * @param named whether the user passed the file itself rather than its directory
      */
     private void file(Path path, boolean named) {
-        String extension = FolderListing.ending(String.valueOf(path.getFileName()));
+        String extension = DirectoryListing.extension(String.valueOf(path.getFileName()));
         if (extension.equals(".toml")) {
             problems.add(
                     Diagnostic.error(
                                     InventoryErrorCode.KIND_REFUSED,
                                     "`"
-                                            + FolderListing.shown(path)
+                                            + DirectoryListing.shown(path)
                                             + "` is TOML, which is not supported")
                             .help(asYaml(path)));
             return;
         }
-        if (!Files.exists(path) && !SourceTextReader.isOpen(path)) {
+        if (!Files.exists(path) && !SourceTextReader.isFileDescriptor(path)) {
             notFound(path);
             return;
         }
         if (isElfBinary(path)) {
-            String name = FolderListing.shown(path);
+            String name = DirectoryListing.shown(path);
             problems.add(
                     notRun(
                             Diagnostic.error(InventoryErrorCode.KIND_REFUSED, isProgram(name)),
@@ -256,18 +256,18 @@ public final class InventoryReader {
         Diagnostic missing =
                 Diagnostic.error(
                         InventoryErrorCode.NOT_FOUND,
-                        "inventory not found: `" + FolderListing.shown(path) + "`");
+                        "inventory not found: `" + DirectoryListing.shown(path) + "`");
         Path parent = path.toAbsolutePath().getParent();
         if (parent != null && Files.isDirectory(parent)) {
             Optional<String> close =
                     DidYouMean.closest(
                             String.valueOf(path.getFileName()),
-                            FolderListing.of(parent, new DiagnosticCollector()));
+                            DirectoryListing.of(parent, new DiagnosticCollector()));
             if (close.isPresent()) {
                 missing =
                         missing.help(
                                 "did you mean `"
-                                        + FolderListing.shown(path.resolveSibling(close.get()))
+                                        + DirectoryListing.shown(path.resolveSibling(close.get()))
                                         + "`?");
             }
         }
@@ -277,7 +277,7 @@ public final class InventoryReader {
 
     private static String asYaml(Path path) {
         return "convert it to YAML: `ansible-inventory -i "
-                + FolderListing.shown(path)
+                + DirectoryListing.shown(path)
                 + " --list --export --yaml > hosts.yml`";
     }
 

@@ -21,7 +21,7 @@ final class InventoryYamlParser {
     /** Reads a file, or returns empty if it is unreadable or encrypted. */
     static Optional<SourceText> source(Path file, DiagnosticCollector problems) {
         return new SourceTextReader()
-                .read(file, FolderListing.shown(file), problems)
+                .read(file, DirectoryListing.shown(file), problems)
                 .filter(s -> VaultDetector.isClear(s, problems));
     }
 
@@ -77,18 +77,18 @@ final class InventoryYamlParser {
 
     private static String kind(Value value) {
         return switch (value) {
-            case Value.Whole _, Value.Decimal _ -> "a number";
+            case Value.Int _, Value.Decimal _ -> "a number";
             case Value.Bool bool -> bool.truth() ? "true" : "false";
             case Value.Nothing _ -> "null";
-            case Value.Items _ -> "a list";
-            case Value.Fields _ -> "a mapping";
+            case Value.ListValue _ -> "a list";
+            case Value.MapValue _ -> "a mapping";
             case Value.Secret _ -> "a secret";
             case Value.Scalar _ -> "a string";
         };
     }
 
     /** Returns the first line of a node, so that a diagnostic does not highlight a whole block. */
-    static SourceSpan begin(YamlNode node) {
+    static SourceSpan firstLine(YamlNode node) {
         SourceSpan span = node.span();
         String text = span.text();
         int end = 0;
@@ -99,7 +99,7 @@ final class InventoryYamlParser {
     }
 
     /** Maps offsets in a scalar to source positions. */
-    static TextPositions places(YamlNode.Scalar scalar) {
+    static TextPositions positions(YamlNode.Scalar scalar) {
         return (from, to) -> ScalarPositions.within(scalar, from, to);
     }
 }

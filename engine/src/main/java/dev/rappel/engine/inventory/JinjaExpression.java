@@ -35,10 +35,10 @@ final class JinjaExpression {
     private static final Set<String> NESTING = Set.of("(", "[", "not", "else");
 
     /** Thrown for an expression that cannot be evaluated. It never escapes this package. */
-    static final class NotKnown extends Exception {
+    static final class UnresolvedException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        NotKnown() {
+        UnresolvedException() {
             super(null, null, false, false);
         }
     }
@@ -47,27 +47,27 @@ final class JinjaExpression {
     private final JinjaRenderer renderer;
     private int at;
 
-    JinjaExpression(String text, JinjaRenderer renderer) throws NotKnown {
+    JinjaExpression(String text, JinjaRenderer renderer) throws UnresolvedException {
         this.renderer = renderer;
         String rest = text.strip();
         Matcher token = TOKEN.matcher(rest);
         int end = 0;
         while (end < rest.length()) {
             if (!token.find(end) || token.start() != end) {
-                throw new NotKnown();
+                throw new UnresolvedException();
             }
             tokens.add(token.group().strip());
             end = token.end();
         }
-        if (tokens.stream().filter(NESTING::contains).count() > JinjaRenderer.DEPTH) {
-            throw new NotKnown();
+        if (tokens.stream().filter(NESTING::contains).count() > JinjaRenderer.MAX_DEPTH) {
+            throw new UnresolvedException();
         }
     }
 
-    Optional<Value> value() throws NotKnown {
+    Optional<Value> value() throws UnresolvedException {
         Optional<Value> value = conditional();
         if (at < tokens.size()) {
-            throw new NotKnown();
+            throw new UnresolvedException();
         }
         return value;
     }
@@ -78,20 +78,20 @@ final class JinjaExpression {
         return matches;
     }
 
-    private void expect(String token) throws NotKnown {
+    private void expect(String token) throws UnresolvedException {
         if (!accept(token)) {
-            throw new NotKnown();
+            throw new UnresolvedException();
         }
     }
 
-    private String next() throws NotKnown {
+    private String next() throws UnresolvedException {
         if (at == tokens.size()) {
-            throw new NotKnown();
+            throw new UnresolvedException();
         }
         return tokens.get(at++);
     }
 
-    private Optional<Value> conditional() throws NotKnown {
+    private Optional<Value> conditional() throws UnresolvedException {
         Optional<Value> value = disjunction();
         if (!accept("if")) {
             return value;
@@ -101,7 +101,7 @@ final class JinjaExpression {
         return holds ? value : other;
     }
 
-    private Optional<Value> disjunction() throws NotKnown {
+    private Optional<Value> disjunction() throws UnresolvedException {
         Optional<Value> value = conjunction();
         while (accept("or")) {
             Optional<Value> other = conjunction();
@@ -110,7 +110,7 @@ final class JinjaExpression {
         return value;
     }
 
-    private Optional<Value> conjunction() throws NotKnown {
+    private Optional<Value> conjunction() throws UnresolvedException {
         Optional<Value> value = negated();
         while (accept("and")) {
             Optional<Value> other = negated();
@@ -119,11 +119,11 @@ final class JinjaExpression {
         return value;
     }
 
-    private Optional<Value> negated() throws NotKnown {
+    private Optional<Value> negated() throws UnresolvedException {
         return accept("not") ? truth(!isTrue(negated())) : compared();
     }
 
-    private Optional<Value> compared() throws NotKnown {
+    private Optional<Value> compared() throws UnresolvedException {
         Optional<Value> left = sum();
         if (accept("==")) {
             return truth(same(left, sum()));
@@ -142,23 +142,23 @@ final class JinjaExpression {
         return Optional.of(new Value.Bool(truth));
     }
 
-    private static boolean same(Optional<Value> one, Optional<Value> other) throws NotKnown {
+    private static boolean same(Optional<Value> one, Optional<Value> other) throws UnresolvedException {
         return one.isPresent() && other.isPresent() && written(one).equals(written(other));
     }
 
-    private static boolean isIn(Optional<Value> part, Optional<Value> whole) throws NotKnown {
+    private static boolean isIn(Optional<Value> part, Optional<Value> whole) throws UnresolvedException {
         String text = written(part);
-        return switch (bare(whole.orElseThrow(NotKnown::new))) {
-            case Value.Items(List<Value> items) ->
-                    items.contains(bare(part.orElseThrow(NotKnown::new)));
-            case Value.Fields(var fields) -> fields.containsKey(text);
+        return switch (bare(whole.orElseThrow(UnresolvedException::new))) {
+            case Value.ListValue(List<Value> items) ->
+                    items.contains(bare(part.orElseThrow(UnresolvedException::new)));
+            case Value.MapValue(var fields) -> fields.containsKey(text);
             case Value.Text(String all) -> all.contains(text);
-            default -> throw new NotKnown();
+            default -> throw new UnresolvedException();
         };
     }
 
     /** Adds integers or concatenates strings; {@code ~} binds more tightly. */
-    private Optional<Value> sum() throws NotKnown {
+    private Optional<Value> sum() throws UnresolvedException {
         Optional<Value> value = concatenation();
         while (accept("+")) {
             value = combine(value, concatenation(), JinjaExpression::add);
@@ -166,7 +166,7 @@ final class JinjaExpression {
         return value;
     }
 
-    private Optional<Value> concatenation() throws NotKnown {
+    private Optional<Value> concatenation() throws UnresolvedException {
         Optional<Value> value = filtered();
         while (accept("~")) {
             value = combine(value, filtered(), JinjaExpression::concatenate);
@@ -175,64 +175,64 @@ final class JinjaExpression {
     }
 
     private interface Operator {
-        Value apply(Value left, Value right) throws NotKnown;
+        Value apply(Value left, Value right) throws UnresolvedException;
     }
 
     /** The result is undefined if an operand is, and secret if an operand is. */
     private static Optional<Value> combine(
-            Optional<Value> left, Optional<Value> right, Operator operator) throws NotKnown {
+            Optional<Value> left, Optional<Value> right, Operator operator) throws UnresolvedException {
         if (left.isEmpty() || right.isEmpty()) {
             return Optional.empty();
         }
         if (VaultDetector.isIn(left.get()) || VaultDetector.isIn(right.get())) {
-            throw new NotKnown();
+            throw new UnresolvedException();
         }
         Value result = operator.apply(bare(left.get()), bare(right.get()));
         return Optional.of(isSecret(left) || isSecret(right) ? new Value.Secret(result) : result);
     }
 
-    private static Value add(Value left, Value right) throws NotKnown {
-        if (left instanceof Value.Whole(long augend, _)
-                && right instanceof Value.Whole(long addend, _)) {
+    private static Value add(Value left, Value right) throws UnresolvedException {
+        if (left instanceof Value.Int(long augend, var _)
+                && right instanceof Value.Int(long addend, var _)) {
             try {
-                return new Value.Whole(Math.addExact(augend, addend));
+                return new Value.Int(Math.addExact(augend, addend));
             } catch (ArithmeticException e) {
-                throw new NotKnown();
+                throw new UnresolvedException();
             }
         }
         if (left instanceof Value.Text && right instanceof Value.Text) {
             return concatenate(left, right);
         }
-        throw new NotKnown();
+        throw new UnresolvedException();
     }
 
-    private static Value concatenate(Value left, Value right) throws NotKnown {
-        return new Value.Text(JinjaRenderer.whole(written(left) + written(right)));
+    private static Value concatenate(Value left, Value right) throws UnresolvedException {
+        return new Value.Text(JinjaRenderer.checkLength(written(left) + written(right)));
     }
 
     /** Jinja's {@code int} filter: truncates fractions, and returns 0 for non-numeric input. */
-    private static long toInt(Value value) throws NotKnown {
+    private static long toInt(Value value) throws UnresolvedException {
         String text = written(value).strip().replaceAll("(?<=\\d)_(?=\\d)", "");
         return switch (bare(value)) {
-            case Value.Whole(long number, _) -> number;
-            case Value.Bool(boolean truth, _) -> truth ? 1 : 0;
-            case Value.Decimal(double number, _) -> truncate(number);
+            case Value.Int(long number, var _) -> number;
+            case Value.Bool(boolean truth, var _) -> truth ? 1 : 0;
+            case Value.Decimal(double number, var _) -> truncate(number);
             default -> NUMBER.matcher(text).matches() ? truncate(Double.parseDouble(text)) : 0;
         };
     }
 
-    private static long truncate(double number) throws NotKnown {
+    private static long truncate(double number) throws UnresolvedException {
         if (Math.abs(number) < MAX_EXACT_DOUBLE) {
             return (long) number;
         }
-        throw new NotKnown();
+        throw new UnresolvedException();
     }
 
     private static boolean isSecret(Optional<Value> value) {
         return value.filter(Value.Secret.class::isInstance).isPresent();
     }
 
-    private Optional<Value> filtered() throws NotKnown {
+    private Optional<Value> filtered() throws UnresolvedException {
         Optional<Value> value = field();
         while (true) {
             if (accept("|")) {
@@ -243,7 +243,7 @@ final class JinjaExpression {
                         switch (next()) {
                             case "defined" -> value.isPresent();
                             case "undefined" -> value.isEmpty();
-                            default -> throw new NotKnown();
+                            default -> throw new UnresolvedException();
                         };
                 value = truth(defined != not);
             } else {
@@ -252,7 +252,7 @@ final class JinjaExpression {
         }
     }
 
-    private Optional<Value> filter(String name, Optional<Value> value) throws NotKnown {
+    private Optional<Value> filter(String name, Optional<Value> value) throws UnresolvedException {
         List<Optional<Value>> arguments = new ArrayList<>();
         if (accept("(") && !accept(")")) {
             do {
@@ -269,14 +269,14 @@ final class JinjaExpression {
             return value;
         }
         if (!arguments.isEmpty()) {
-            throw new NotKnown();
+            throw new UnresolvedException();
         }
         Value given = value.get();
-        if (bare(given) instanceof Value.Items(List<Value> items)) {
+        if (bare(given) instanceof Value.ListValue(List<Value> items)) {
             return switch (name) {
                 case "first" -> items.stream().findFirst();
                 case "last" -> items.reversed().stream().findFirst();
-                default -> throw new NotKnown();
+                default -> throw new UnresolvedException();
             };
         }
         String text = written(given);
@@ -286,13 +286,13 @@ final class JinjaExpression {
                     case "upper" -> new Value.Text(text.toUpperCase(Locale.ROOT));
                     case "trim" -> new Value.Text(text.strip());
                     case "string" -> new Value.Text(text);
-                    case "int" -> new Value.Whole(toInt(given));
-                    default -> throw new NotKnown();
+                    case "int" -> new Value.Int(toInt(given));
+                    default -> throw new UnresolvedException();
                 };
         return Optional.of(given instanceof Value.Secret ? new Value.Secret(made) : made);
     }
 
-    private Optional<Value> field() throws NotKnown {
+    private Optional<Value> field() throws UnresolvedException {
         Optional<Value> value = primary();
         while (true) {
             if (accept(".")) {
@@ -307,31 +307,31 @@ final class JinjaExpression {
         }
     }
 
-    private static Optional<Value> field(Optional<Value> value, String name) throws NotKnown {
+    private static Optional<Value> field(Optional<Value> value, String name) throws UnresolvedException {
         if (value.isEmpty()) {
             return value;
         }
         return switch (bare(value.get())) {
-            case Value.Fields(var fields) -> Optional.ofNullable(fields.get(name));
-            case Value.Items(List<Value> items) when name.matches("\\d{1,6}") ->
+            case Value.MapValue(var fields) -> Optional.ofNullable(fields.get(name));
+            case Value.ListValue(List<Value> items) when name.matches("\\d{1,6}") ->
                     items.stream().skip(Integer.parseInt(name)).findFirst();
-            default -> throw new NotKnown();
+            default -> throw new UnresolvedException();
         };
     }
 
-    private Optional<Value> primary() throws NotKnown {
+    private Optional<Value> primary() throws UnresolvedException {
         String token = next();
         char first = token.charAt(0);
         if (first == '\'' || first == '"') {
             return Optional.of(new Value.Text(token.substring(1, token.length() - 1)));
         } else if (Character.isDigit(first) && token.length() < 10) {
-            return Optional.of(new Value.Whole(Integer.parseInt(token)));
+            return Optional.of(new Value.Int(Integer.parseInt(token)));
         } else if (first == '(') {
             Optional<Value> inner = conditional();
             expect(")");
             return inner;
         } else if (!Character.isJavaIdentifierStart(first) || KEYWORDS.contains(token)) {
-            throw new NotKnown();
+            throw new UnresolvedException();
         }
         return switch (token) {
             case "true", "True" -> truth(true);
@@ -344,7 +344,7 @@ final class JinjaExpression {
     }
 
     /** {@code hostvars[HOST].NAME}, or with the name in brackets. */
-    private Optional<Value> ofOtherHost() throws NotKnown {
+    private Optional<Value> ofOtherHost() throws UnresolvedException {
         expect("[");
         Optional<Value> host = conditional();
         expect("]");
@@ -361,14 +361,14 @@ final class JinjaExpression {
         return other.isPresent() ? other.get().find(name) : Optional.empty();
     }
 
-    private Optional<Value> environment() throws NotKnown {
+    private Optional<Value> environment() throws UnresolvedException {
         expect("(");
         String kind = written(conditional());
         expect(",");
         String name = written(conditional());
         expect(")");
         if (!kind.equals("env") && !kind.equals("ansible.builtin.env")) {
-            throw new NotKnown();
+            throw new UnresolvedException();
         }
         return Optional.of(renderer.environment(name));
     }
@@ -377,26 +377,26 @@ final class JinjaExpression {
     static boolean isTrue(Optional<Value> value) {
         return value.isPresent()
                 && switch (bare(value.get())) {
-                    case Value.Bool(boolean truth, _) -> truth;
-                    case Value.Whole(long number, _) -> number != 0;
+                    case Value.Bool(boolean truth, var _) -> truth;
+                    case Value.Int(long number, var _) -> number != 0;
                     case Value.Text(String text) -> !text.isEmpty();
-                    case Value.Items(List<Value> items) -> !items.isEmpty();
-                    case Value.Fields(var fields) -> !fields.isEmpty();
+                    case Value.ListValue(List<Value> items) -> !items.isEmpty();
+                    case Value.MapValue(var fields) -> !fields.isEmpty();
                     case Value.Nothing _ -> false;
                     case Value.Scalar _, Value.Secret _ -> true;
                 };
     }
 
-    private static String written(Optional<Value> value) throws NotKnown {
-        return written(value.orElseThrow(NotKnown::new));
+    private static String written(Optional<Value> value) throws UnresolvedException {
+        return written(value.orElseThrow(UnresolvedException::new));
     }
 
     /** Converts a value to a string for interpolation. */
-    static String written(Value value) throws NotKnown {
+    static String written(Value value) throws UnresolvedException {
         if (bare(value) instanceof Value.Scalar scalar && !VaultDetector.isIn(value)) {
             return scalar.written();
         }
-        throw new NotKnown();
+        throw new UnresolvedException();
     }
 
     private static Value bare(Value value) {

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  */
 public final class JinjaRenderer implements UnaryOperator<Value> {
     /** The maximum depth of variable references and of nested brackets or conditions. */
-    static final int DEPTH = 20;
+    static final int MAX_DEPTH = 20;
 
     private static final int MAX_LOOKUPS = 1000;
     private static final int MAX_LENGTH = 100_000;
@@ -36,7 +36,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
 
         private boolean begin(String variable) {
             count++;
-            return count <= MAX_LOOKUPS && open.size() < DEPTH && open.add(variable);
+            return count <= MAX_LOOKUPS && open.size() < MAX_DEPTH && open.add(variable);
         }
     }
 
@@ -69,12 +69,12 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
     public Value apply(Value value) {
         try {
             return rendered(value);
-        } catch (JinjaExpression.NotKnown e) {
+        } catch (JinjaExpression.UnresolvedException e) {
             return value;
         }
     }
 
-    private Value rendered(Value value) throws JinjaExpression.NotKnown {
+    private Value rendered(Value value) throws JinjaExpression.UnresolvedException {
         if (value instanceof Value.Secret secret) {
             return new Value.Secret(rendered(secret.reveal()));
         }
@@ -84,7 +84,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
     }
 
     /** Returns the rendered value of a variable on this host, or empty if it is undefined. */
-    Optional<Value> find(String name) throws JinjaExpression.NotKnown {
+    Optional<Value> find(String name) throws JinjaExpression.UnresolvedException {
         Optional<Value> given = vars.value(name);
         if (given.isEmpty()) {
             return switch (name) {
@@ -96,7 +96,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
         }
         String lookupKey = host.name() + " " + name;
         if (!lookups.begin(lookupKey)) {
-            throw new JinjaExpression.NotKnown();
+            throw new JinjaExpression.UnresolvedException();
         }
         try {
             return Optional.of(rendered(given.get()));
@@ -127,9 +127,9 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
     }
 
     /** Returns the string, or throws if it exceeds the length limit. */
-    static String whole(String text) throws JinjaExpression.NotKnown {
+    static String checkLength(String text) throws JinjaExpression.UnresolvedException {
         if (text.length() > MAX_LENGTH) {
-            throw new JinjaExpression.NotKnown();
+            throw new JinjaExpression.UnresolvedException();
         }
         return text;
     }

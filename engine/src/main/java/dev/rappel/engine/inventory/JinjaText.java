@@ -20,18 +20,18 @@ final class JinjaText {
      * Renders the template. A template that is a single expression yields that expression's value
      * unconverted.
      */
-    Value value() throws JinjaExpression.NotKnown {
+    Value value() throws JinjaExpression.UnresolvedException {
         String whole = text.strip();
         if (whole.matches("(?s)\\{\\{[^-].*[^-]}}") && whole.indexOf("}}") == whole.length() - 2) {
             return new JinjaExpression(whole.substring(2, whole.length() - 2), renderer)
                     .value()
-                    .orElseThrow(JinjaExpression.NotKnown::new);
+                    .orElseThrow(JinjaExpression.UnresolvedException::new);
         }
         StringBuilder out = new StringBuilder();
         if (!renderBlock(out, true).isEmpty()) {
-            throw new JinjaExpression.NotKnown();
+            throw new JinjaExpression.UnresolvedException();
         }
-        Value rendered = new Value.Text(JinjaRenderer.whole(out.toString()));
+        Value rendered = new Value.Text(JinjaRenderer.checkLength(out.toString()));
         return secret ? new Value.Secret(rendered) : rendered;
     }
 
@@ -42,7 +42,7 @@ final class JinjaText {
      * @return the content of the tag that ends the block, or an empty string at the end of the
      *     template
      */
-    private String renderBlock(StringBuilder out, boolean emit) throws JinjaExpression.NotKnown {
+    private String renderBlock(StringBuilder out, boolean emit) throws JinjaExpression.UnresolvedException {
         while (true) {
             int open = next();
             append(out, text.substring(at, open), emit);
@@ -53,7 +53,7 @@ final class JinjaText {
             boolean value = text.startsWith("{{", open);
             int close = text.indexOf(value ? "}}" : "%}", open);
             if (close < 0 || text.startsWith("{#", open)) {
-                throw new JinjaExpression.NotKnown();
+                throw new JinjaExpression.UnresolvedException();
             }
             String inner = text.substring(open + 2, close);
             at = close + 2;
@@ -90,9 +90,9 @@ final class JinjaText {
     }
 
     private void renderConditional(StringBuilder out, String condition, boolean emit)
-            throws JinjaExpression.NotKnown {
-        if (++conditions > JinjaRenderer.DEPTH) {
-            throw new JinjaExpression.NotKnown();
+            throws JinjaExpression.UnresolvedException {
+        if (++conditions > JinjaRenderer.MAX_DEPTH) {
+            throw new JinjaExpression.UnresolvedException();
         }
         boolean open = emit;
         boolean branchTaken =
@@ -110,13 +110,13 @@ final class JinjaText {
                                 && JinjaExpression.isTrue(
                                         new JinjaExpression(end.substring(5), renderer).value());
             } else {
-                throw new JinjaExpression.NotKnown();
+                throw new JinjaExpression.UnresolvedException();
             }
         }
     }
 
-    private void print(StringBuilder out, Optional<Value> value) throws JinjaExpression.NotKnown {
-        Value found = value.orElseThrow(JinjaExpression.NotKnown::new);
+    private void print(StringBuilder out, Optional<Value> value) throws JinjaExpression.UnresolvedException {
+        Value found = value.orElseThrow(JinjaExpression.UnresolvedException::new);
         secret |= found instanceof Value.Secret;
         out.append(JinjaExpression.written(found));
     }

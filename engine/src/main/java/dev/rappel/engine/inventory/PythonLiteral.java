@@ -25,10 +25,10 @@ final class PythonLiteral {
      * Signals that the input is not a literal and must be treated as a string. It never escapes
      * this class.
      */
-    private static final class NotOne extends Exception {
+    private static final class NotALiteralException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        NotOne() {
+        NotALiteralException() {
             super(null, null, false, false);
         }
     }
@@ -45,12 +45,12 @@ final class PythonLiteral {
     static Optional<Value> literal(String text) {
         try {
             return Optional.of(new PythonLiteral(text).whole());
-        } catch (NotOne e) {
+        } catch (NotALiteralException e) {
             return Optional.empty();
         }
     }
 
-    private Value whole() throws NotOne {
+    private Value whole() throws NotALiteralException {
         skipWhitespace();
         Value first = value();
         skipWhitespace();
@@ -66,10 +66,10 @@ final class PythonLiteral {
                 items.add(value());
                 skipWhitespace();
             }
-            first = new Value.Items(items);
+            first = new Value.ListValue(items);
         }
         if (!atEnd()) {
-            throw new NotOne();
+            throw new NotALiteralException();
         }
         return first;
     }
@@ -89,14 +89,14 @@ final class PythonLiteral {
         }
     }
 
-    private Value value() throws NotOne {
+    private Value value() throws NotALiteralException {
         if (++depth > MAX_DEPTH) {
-            throw new NotOne();
+            throw new NotALiteralException();
         }
         skipWhitespace();
         Value value =
                 switch (peek()) {
-                    case '[' -> new Value.Items(items(']'));
+                    case '[' -> new Value.ListValue(items(']'));
                     case '(' -> parenthesised();
                     case '{' -> braced();
                     case '+', '-' -> signed();
@@ -113,7 +113,7 @@ final class PythonLiteral {
         return new Value.Text("...");
     }
 
-    private List<Value> items(char close) throws NotOne {
+    private List<Value> items(char close) throws NotALiteralException {
         List<Value> items = new ArrayList<>();
         at++;
         skipWhitespace();
@@ -124,7 +124,7 @@ final class PythonLiteral {
                 at++;
                 skipWhitespace();
             } else if (peek() != close) {
-                throw new NotOne();
+                throw new NotALiteralException();
             }
         }
         at++;
@@ -132,25 +132,25 @@ final class PythonLiteral {
     }
 
     /** {@code (5)} is 5, {@code (5,)} and {@code ()} are tuples. */
-    private Value parenthesised() throws NotOne {
+    private Value parenthesised() throws NotALiteralException {
         int begin = at;
         List<Value> items = items(')');
         if (items.size() != 1) {
-            return new Value.Items(items);
+            return new Value.ListValue(items);
         }
         int last = at - 2;
         while (last > begin && " \t\f".indexOf(text.charAt(last)) >= 0) {
             last--;
         }
-        return text.charAt(last) == ',' ? new Value.Items(items) : items.getFirst();
+        return text.charAt(last) == ',' ? new Value.ListValue(items) : items.getFirst();
     }
 
-    private Value braced() throws NotOne {
+    private Value braced() throws NotALiteralException {
         int begin = at++;
         skipWhitespace();
         if (peek() == '}') {
             at++;
-            return new Value.Fields(new LinkedHashMap<>());
+            return new Value.MapValue(new LinkedHashMap<>());
         }
         Value first = value();
         skipWhitespace();
@@ -160,7 +160,7 @@ final class PythonLiteral {
             for (Value member : members) {
                 requireHashable(member);
             }
-            return new Value.Items(members.stream().distinct().toList());
+            return new Value.ListValue(members.stream().distinct().toList());
         }
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         Value key = first;
@@ -172,40 +172,40 @@ final class PythonLiteral {
                 at++;
                 skipWhitespace();
             } else if (peek() != '}') {
-                throw new NotOne();
+                throw new NotALiteralException();
             }
             if (peek() == '}') {
                 at++;
-                return new Value.Fields(fields);
+                return new Value.MapValue(fields);
             }
             key = value();
             skipWhitespace();
             if (peek() != ':') {
-                throw new NotOne();
+                throw new NotALiteralException();
             }
         }
     }
 
-    private static void requireHashable(Value value) throws NotOne {
-        if (value instanceof Value.Fields || value instanceof Value.Items) {
-            throw new NotOne();
+    private static void requireHashable(Value value) throws NotALiteralException {
+        if (value instanceof Value.MapValue || value instanceof Value.ListValue) {
+            throw new NotALiteralException();
         }
     }
 
     /** Converts a key to a string, as JSON serialisation does. */
-    private static String key(Value key) throws NotOne {
+    private static String key(Value key) throws NotALiteralException {
         return switch (key) {
             case Value.Text(String text) -> text;
-            case Value.Whole whole -> Long.toString(whole.number());
+            case Value.Int whole -> Long.toString(whole.number());
             case Value.Decimal decimal -> Double.toString(decimal.number());
             case Value.Bool bool -> Boolean.toString(bool.truth());
             case Value.Nothing _ -> "null";
             case Value.Scalar scalar -> scalar.written();
-            case Value.Items _, Value.Fields _, Value.Secret _ -> throw new NotOne();
+            case Value.ListValue _, Value.MapValue _, Value.Secret _ -> throw new NotALiteralException();
         };
     }
 
-    private Value signed() throws NotOne {
+    private Value signed() throws NotALiteralException {
         int begin = at++;
         skipWhitespace();
         if (peek() == '(') {
@@ -213,20 +213,20 @@ final class PythonLiteral {
             boolean minus = text.charAt(begin) == '-';
             String written = text.substring(begin, at);
             return switch (inner) {
-                case Value.Whole whole when !whole.written().startsWith("-") ->
-                        new Value.Whole(minus ? -whole.number() : whole.number(), written);
+                case Value.Int whole when !whole.written().startsWith("-") ->
+                        new Value.Int(minus ? -whole.number() : whole.number(), written);
                 case Value.Decimal decimal when !decimal.written().startsWith("-") ->
                         new Value.Decimal(minus ? -decimal.number() : decimal.number(), written);
-                default -> throw new NotOne();
+                default -> throw new NotALiteralException();
             };
         }
         if (!Character.isDigit(peek()) && peek() != '.') {
-            throw new NotOne();
+            throw new NotALiteralException();
         }
         return number(begin);
     }
 
-    private Value word() throws NotOne {
+    private Value word() throws NotALiteralException {
         int end = at;
         while (end < text.length() && Character.isUnicodeIdentifierPart(text.charAt(end))) {
             end++;
@@ -242,23 +242,23 @@ final class PythonLiteral {
             case "False" -> new Value.Bool(false, word);
             case "None" -> new Value.Nothing();
             case "set" -> emptySet();
-            default -> throw new NotOne();
+            default -> throw new NotALiteralException();
         };
     }
 
-    private Value emptySet() throws NotOne {
+    private Value emptySet() throws NotALiteralException {
         skipWhitespace();
         if (peek() != '(') {
-            throw new NotOne();
+            throw new NotALiteralException();
         }
         if (!items(')').isEmpty()) {
-            throw new NotOne();
+            throw new NotALiteralException();
         }
-        return new Value.Items(List.of());
+        return new Value.ListValue(List.of());
     }
 
-    private Value number(int begin) throws NotOne {
-        PythonNumber.Found found = PythonNumber.at(text, at).orElseThrow(NotOne::new);
+    private Value number(int begin) throws NotALiteralException {
+        PythonNumber.Found found = PythonNumber.at(text, at).orElseThrow(NotALiteralException::new);
         at = found.end();
         boolean minus = text.charAt(begin) == '-';
         return found.value(minus, text.substring(begin, at));
@@ -272,13 +272,13 @@ final class PythonLiteral {
     }
 
     /** Parses one or more adjacent strings, which Python concatenates. */
-    private Value strings() throws NotOne {
+    private Value strings() throws NotALiteralException {
         StringBuilder joined = new StringBuilder();
         Optional<Boolean> bytes = Optional.empty();
         while (true) {
-            PythonString.Found found = PythonString.at(text, at).orElseThrow(NotOne::new);
+            PythonString.Found found = PythonString.at(text, at).orElseThrow(NotALiteralException::new);
             if (bytes.isPresent() && bytes.get() != found.bytes()) {
-                throw new NotOne();
+                throw new NotALiteralException();
             }
             bytes = Optional.of(found.bytes());
             joined.append(found.text());

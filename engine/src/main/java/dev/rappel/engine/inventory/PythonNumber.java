@@ -21,7 +21,7 @@ final class PythonNumber {
             BigInteger number = new BigInteger(digits, radix);
             BigInteger signed = minus ? number.negate() : number;
             return signed.bitLength() < Long.SIZE
-                    ? new Value.Whole(signed.longValueExact(), written)
+                    ? new Value.Int(signed.longValueExact(), written)
                     : new Value.Decimal(signed.doubleValue(), written);
         }
     }

@@ -28,14 +28,14 @@ final class PythonPrinter {
     static void json(Value value, int depth, StringBuilder out) {
         switch (value) {
             case Value.Text(String text) -> quoted(text, out);
-            case Value.Whole whole -> out.append(whole.number());
+            case Value.Int whole -> out.append(whole.number());
             case Value.Decimal decimal -> out.append(jsonNumber(decimal));
             case Value.Bool bool -> out.append(bool.truth());
             case Value.Nothing _ -> out.append("null");
             case Value.Secret _ -> out.append('"').append(Value.Secret.MASK).append('"');
             case Value.Scalar scalar -> quoted(scalar.written(), out);
-            case Value.Items(List<Value> items) when items.isEmpty() -> out.append("[]");
-            case Value.Items(List<Value> items) -> {
+            case Value.ListValue(List<Value> items) when items.isEmpty() -> out.append("[]");
+            case Value.ListValue(List<Value> items) -> {
                 out.append('[');
                 String separator = "";
                 for (Value item : items) {
@@ -46,8 +46,8 @@ final class PythonPrinter {
                 line(out, depth);
                 out.append(']');
             }
-            case Value.Fields fields when fields.fields().isEmpty() -> out.append("{}");
-            case Value.Fields fields -> {
+            case Value.MapValue fields when fields.fields().isEmpty() -> out.append("{}");
+            case Value.MapValue fields -> {
                 out.append('{');
                 String separator = "";
                 for (Map.Entry<String, Value> field : sorted(fields)) {
@@ -67,7 +67,7 @@ final class PythonPrinter {
         out.append('\n').repeat("    ", depth);
     }
 
-    private static List<Map.Entry<String, Value>> sorted(Value.Fields fields) {
+    private static List<Map.Entry<String, Value>> sorted(Value.MapValue fields) {
         return fields.fields().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(BY_CODE_POINTS))
                 .toList();
@@ -160,13 +160,13 @@ final class PythonPrinter {
     private static void repr(Value value, StringBuilder out) {
         switch (value) {
             case Value.Text(String text) -> reprText(text, out);
-            case Value.Whole whole -> out.append(whole.number());
+            case Value.Int whole -> out.append(whole.number());
             case Value.Decimal decimal -> out.append(number(decimal));
             case Value.Bool bool -> out.append(bool.truth() ? "True" : "False");
             case Value.Nothing _ -> out.append("None");
             case Value.Secret _ -> out.append(Value.Secret.MASK);
             case Value.Scalar scalar -> reprText(scalar.written(), out);
-            case Value.Items(List<Value> items) -> {
+            case Value.ListValue(List<Value> items) -> {
                 out.append('[');
                 String separator = "";
                 for (Value item : items) {
@@ -175,7 +175,7 @@ final class PythonPrinter {
                 }
                 out.append(']');
             }
-            case Value.Fields fields -> {
+            case Value.MapValue fields -> {
                 out.append('{');
                 String separator = "";
                 for (Map.Entry<String, Value> field : fields.fields().entrySet()) {

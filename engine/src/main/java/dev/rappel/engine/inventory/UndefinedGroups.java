@@ -30,7 +30,7 @@ final class UndefinedGroups {
     /**
      * Links the groups that were eventually defined and reports the rest. Call after the last file.
      */
-    void settle(InventoryDraft draft) {
+    void resolve(InventoryDraft draft) {
         Set<String> missing =
                 mentions.stream()
                         .map(Mention::name)

@@ -61,7 +61,7 @@ public final class VariableFile {
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_VARS_FILE,
                                 "`" + source.name() + "` is not a variable file",
-                                InventoryYamlParser.begin(node))
+                                InventoryYamlParser.firstLine(node))
                         .note(
                                 "a variable file must be a mapping, but this is "
                                         + (node instanceof YamlNode.Sequence

@@ -75,8 +75,8 @@ public final class VaultDetector {
         return switch (value) {
             case Value.Secret secret -> isIn(secret.reveal());
             case Value.Text(String text) -> text.startsWith(HEADER);
-            case Value.Items(List<Value> items) -> items.stream().anyMatch(VaultDetector::isIn);
-            case Value.Fields fields ->
+            case Value.ListValue(List<Value> items) -> items.stream().anyMatch(VaultDetector::isIn);
+            case Value.MapValue fields ->
                     fields.fields().values().stream().anyMatch(VaultDetector::isIn);
             case Value.Scalar _, Value.Nothing _ -> false;
         };

@@ -46,7 +46,7 @@ final class YamlInventoryReader {
                     Diagnostic.warning(
                                     InventoryErrorCode.KIND_REFUSED,
                                     "`" + source.name() + "` is not an inventory and is skipped",
-                                    InventoryYamlParser.begin(node))
+                                    InventoryYamlParser.firstLine(node))
                             .note("it has no `hosts`, `children` or `vars` key"));
             return;
         }
@@ -57,7 +57,7 @@ final class YamlInventoryReader {
                         Diagnostic.error(
                                         InventoryErrorCode.BAD_STRUCTURE,
                                         "a YAML inventory must be a mapping of groups",
-                                        InventoryYamlParser.begin(node))
+                                        InventoryYamlParser.firstLine(node))
                                 .note(
                                         "this is "
                                                 + (node instanceof YamlNode.Sequence
@@ -88,12 +88,12 @@ final class YamlInventoryReader {
                                             + " --list --export --yaml > hosts.yml`"));
             return;
         }
-        if (InventoryProgramOutput.isIn(mapping)) {
-            InventoryProgramOutput.read(mapping, draft);
+        if (InventoryScriptOutput.isIn(mapping)) {
+            InventoryScriptOutput.read(mapping, draft);
             return;
         }
-        if (InventoryProgramOutput.isWithoutHostVariables(source, mapping)) {
-            InventoryProgramOutput.refuse(InventoryYamlParser.begin(node), problems);
+        if (InventoryScriptOutput.isWithoutHostVariables(source, mapping)) {
+            InventoryScriptOutput.refuse(InventoryYamlParser.firstLine(node), problems);
             return;
         }
         mapping.entries().stream()
@@ -165,7 +165,7 @@ final class YamlInventoryReader {
                     Diagnostic.error(
                                     InventoryErrorCode.BAD_STRUCTURE,
                                     "group `" + group.name + "` must be a mapping",
-                                    InventoryYamlParser.begin(entry.value()))
+                                    InventoryYamlParser.firstLine(entry.value()))
                             .help(
                                     "write `hosts:`, `vars:` or `children:` below `"
                                             + group.name
@@ -224,7 +224,7 @@ final class YamlInventoryReader {
                                         + (node instanceof YamlNode.Sequence
                                                 ? "a list"
                                                 : "a single value"),
-                                InventoryYamlParser.begin(node))
+                                InventoryYamlParser.firstLine(node))
                         .help(
                                 switch (sectionName) {
                                     case "hosts" ->
@@ -257,7 +257,7 @@ final class YamlInventoryReader {
         if (!InventoryYamlParser.isText(key, "a host", problems)) {
             return;
         }
-        List<DraftHost> hosts = draft.hosts(key.text(), InventoryYamlParser.places(key), group);
+        List<DraftHost> hosts = draft.hosts(key.text(), InventoryYamlParser.positions(key), group);
         switch (entry.value()) {
             case YamlNode.Mapping mapping -> {
                 List<InventoryVariable> variables = VariableFile.variables(mapping, problems);
@@ -274,7 +274,7 @@ final class YamlInventoryReader {
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_STRUCTURE,
                                 "the variables of host `" + key.text() + "` must be a mapping",
-                                InventoryYamlParser.begin(value))
+                                InventoryYamlParser.firstLine(value))
                         .help("write indented `name: value` lines under `" + key.text() + ":`"));
     }
 

@@ -22,12 +22,12 @@ public interface BackgroundTask {
      * time, and changes in strings, such as the leader, are marked. Names include the unit, as in
      * {@code latency_ms}. Empty for a task that measures nothing.
      */
-    default Value.Fields sample() {
+    default Value.MapValue sample() {
         return ModuleCall.nothing();
     }
 
     /** Stops the task within seconds and returns its results for the journal. */
-    Value.Fields end();
+    Value.MapValue end();
 
     /** Returns a human-readable summary. Called after {@link #end}. */
     java.util.List<String> summary();

@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionCache implements AutoCloseable {
     /** Creates a missing entry. */
     @FunctionalInterface
-    public interface Making<T extends AutoCloseable> {
+    public interface Factory<T extends AutoCloseable> {
         T make() throws Failure, InterruptedException;
     }
 
-    private record Thing(Object of, AutoCloseable thing) {}
+    private record Entry(Object of, AutoCloseable thing) {}
 
     /** The slot for one name. Creating its entry requires the lock; evicting it does not. */
-    private static final class Place {
+    private static final class Slot {
         private final ReentrantLock making = new ReentrantLock();
-        private final AtomicReference<@Nullable Thing> thing = new AtomicReference<>();
+        private final AtomicReference<@Nullable Entry> thing = new AtomicReference<>();
     }
 
-    private final Map<Object, Place> slots = new ConcurrentHashMap<>();
+    private final Map<Object, Slot> slots = new ConcurrentHashMap<>();
 
     /**
      * Returns the object cached under a name. If it is missing, was created from different inputs
@@ -41,12 +41,12 @@ public final class ConnectionCache implements AutoCloseable {
      *     make a round trip
      */
     public <T extends AutoCloseable> T get(
-            Object name, Object of, Class<T> type, Predicate<T> isUsable, Making<T> factory)
+            Object name, Object of, Class<T> type, Predicate<T> isUsable, Factory<T> factory)
             throws Failure, InterruptedException {
-        Place slot = slots.computeIfAbsent(name, _ -> new Place());
+        Slot slot = slots.computeIfAbsent(name, _ -> new Slot());
         slot.making.lockInterruptibly();
         try {
-            Thing cached = slot.thing.get();
+            Entry cached = slot.thing.get();
             if (cached != null && cached.of().equals(of)) {
                 T thing = type.cast(cached.thing());
                 if (isUsable.test(thing)) {
@@ -57,7 +57,7 @@ public final class ConnectionCache implements AutoCloseable {
                 closeQuietly(cached);
             }
             T made = factory.make();
-            slot.thing.set(new Thing(of, made));
+            slot.thing.set(new Entry(of, made));
             return made;
         } finally {
             slot.making.unlock();
@@ -84,9 +84,9 @@ public final class ConnectionCache implements AutoCloseable {
      * @return an action that closes the evicted entries, which may be slow
      */
     public Runnable release() {
-        List<Thing> evicted = new ArrayList<>();
-        for (Place slot : slots.values()) {
-            Thing thing = slot.thing.getAndSet(null);
+        List<Entry> evicted = new ArrayList<>();
+        for (Slot slot : slots.values()) {
+            Entry thing = slot.thing.getAndSet(null);
             if (thing != null) {
                 evicted.add(thing);
             }
@@ -94,7 +94,7 @@ public final class ConnectionCache implements AutoCloseable {
         return () -> evicted.forEach(ConnectionCache::closeQuietly);
     }
 
-    private static void closeQuietly(Thing thing) {
+    private static void closeQuietly(Entry thing) {
         try {
             thing.thing().close();
         } catch (Exception alreadyGone) {

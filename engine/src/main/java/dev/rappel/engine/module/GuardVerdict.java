@@ -10,7 +10,7 @@ public sealed interface GuardVerdict {
     Allowed UNCONDITIONAL = new Allowed(ModuleCall.nothing(), false, List.of());
 
     /** The observed values by name, kept in the journal as evidence. No decision reads them. */
-    Value.Fields seen();
+    Value.MapValue seen();
 
     /**
      * Allows the disruption now. The verdict expires quickly, after which the guard must be checked
@@ -19,14 +19,14 @@ public sealed interface GuardVerdict {
      * @param exclusive whether the verdict holds only while no peer is interrupted
      * @param warnings what the operator should know about the disruption
      */
-    record Allowed(Value.Fields seen, boolean exclusive, List<String> warnings)
+    record Allowed(Value.MapValue seen, boolean exclusive, List<String> warnings)
             implements GuardVerdict {
         public Allowed {
             warnings = List.copyOf(warnings);
         }
 
         /** A verdict that relies on the host's peers staying up. */
-        public Allowed(Value.Fields seen) {
+        public Allowed(Value.MapValue seen) {
             this(seen, true, List.of());
         }
     }
@@ -37,14 +37,14 @@ public sealed interface GuardVerdict {
      * @param remedy an act that removes the cause, after which the guard is checked again; it is
      *     non-disruptive and never rolled back
      */
-    record Denied(Reason reason, String why, String help, Value.Fields seen, Optional<Act> remedy)
+    record Denied(Reason reason, String why, String help, Value.MapValue seen, Optional<Act> remedy)
             implements GuardVerdict {
-        public Denied(Reason reason, String why, String help, Value.Fields seen) {
+        public Denied(Reason reason, String why, String help, Value.MapValue seen) {
             this(reason, why, help, seen, Optional.empty());
         }
 
         /** A denial by a precondition of the module or the play. */
-        public Denied(String why, String help, Value.Fields seen) {
+        public Denied(String why, String help, Value.MapValue seen) {
             this(Reason.PRECONDITION, why, help, seen);
         }
     }

@@ -10,7 +10,7 @@ package dev.rappel.engine.module;
  */
 public final class HostFileDigest {
     /** The cache directory, which mirrors the paths of the hashed files. */
-    public static final String NOTES = "/run/rappel/sums";
+    public static final String CACHE_DIRECTORY = "/run/rappel/sums";
 
     private HostFileDigest() {}
 
@@ -26,7 +26,7 @@ public final class HostFileDigest {
     // slowly for small files.
     public static final String SCRIPT =
             "sums="
-                    + NOTES
+                    + CACHE_DIRECTORY
                     + """
 
                     stamp() { TZ=UTC0 stat -L -c '%d/%i/%s/%y/%z' -- "$1"; }

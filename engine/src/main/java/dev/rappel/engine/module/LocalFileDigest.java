@@ -28,7 +28,7 @@ public final class LocalFileDigest {
 
     /** Returns the hash of the file's current content. */
     public static String of(Path file) throws IOException {
-        return of(file, UserCacheFolder.ofThisUser().resolve("digests"), Instant.now());
+        return of(file, UserCacheDirectory.ofThisUser().resolve("digests"), Instant.now());
     }
 
     static String of(Path file, Path cacheDirectory, Instant now) throws IOException {

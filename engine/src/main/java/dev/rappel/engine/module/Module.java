@@ -90,7 +90,7 @@ public interface Module<A extends Record, S> {
      * @return its result, passed to the next observation as {@link ModuleCall#done}
      * @throws Failure of kind FAILED if the act fails; the engine then rolls back what was started
      */
-    default Value.Fields act(HostAccess host, ModuleCall<A> call, Act act)
+    default Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {
         StepRunner.run(host, act.subject() + " was not changed", act.steps());
         return ModuleCall.nothing();
@@ -133,10 +133,10 @@ public interface Module<A extends Record, S> {
     }
 
     /** Returns the value for {@code register}, of the type that the spec declares; pure. */
-    Value.Fields result(S state, ModuleCall<A> call);
+    Value.MapValue result(S state, ModuleCall<A> call);
 
     /** Returns the declared facts that the state provides, by full name; pure. */
-    default Value.Fields facts(S state) {
+    default Value.MapValue facts(S state) {
         return ModuleCall.nothing();
     }
 
@@ -144,7 +144,7 @@ public interface Module<A extends Record, S> {
      * Returns the variables that the task sets on its host for later tasks, in both plans and runs;
      * pure. Their names must appear in the task, so that they are known before it runs.
      */
-    default Value.Fields variables(S state, ModuleCall<A> call) {
+    default Value.MapValue variables(S state, ModuleCall<A> call) {
         return ModuleCall.nothing();
     }
 

@@ -33,9 +33,9 @@ public record ModuleCall<A extends Record>(
         Map<String, Value> values,
         Map<String, FileContent> contents,
         Set<String> secret,
-        Optional<Value.Fields> done,
+        Optional<Value.MapValue> done,
         Function<String, Optional<A>> elsewhere,
-        Optional<Value.Fields> resumed,
+        Optional<Value.MapValue> resumed,
         Supplier<SequencedMap<String, String>> excludedHosts) {
     public ModuleCall {
         judged = Map.copyOf(judged);
@@ -51,7 +51,7 @@ public record ModuleCall<A extends Record>(
             Map<String, Value> values,
             Map<String, FileContent> contents,
             Set<String> secret,
-            Optional<Value.Fields> done,
+            Optional<Value.MapValue> done,
             Function<String, Optional<A>> elsewhere) {
         this(
                 args,
@@ -72,7 +72,7 @@ public record ModuleCall<A extends Record>(
             Map<String, Value> values,
             Map<String, FileContent> contents,
             Set<String> secret,
-            Optional<Value.Fields> done) {
+            Optional<Value.MapValue> done) {
         this(args, judged, values, contents, secret, done, _ -> Optional.empty());
     }
 
@@ -103,7 +103,7 @@ public record ModuleCall<A extends Record>(
     }
 
     /** Returns a copy with the result of its acts. */
-    public ModuleCall<A> done(Value.Fields given) {
+    public ModuleCall<A> done(Value.MapValue given) {
         return new ModuleCall<>(
                 args,
                 judged,
@@ -117,7 +117,7 @@ public record ModuleCall<A extends Record>(
     }
 
     /** Returns a copy with the task's result from the run being resumed. */
-    public ModuleCall<A> resuming(Value.Fields result) {
+    public ModuleCall<A> resuming(Value.MapValue result) {
         return new ModuleCall<>(
                 args,
                 judged,
@@ -139,8 +139,8 @@ public record ModuleCall<A extends Record>(
     }
 
     /** The result of {@link Module#act} when there is nothing to return. */
-    public static Value.Fields nothing() {
-        return new Value.Fields(new LinkedHashMap<>());
+    public static Value.MapValue nothing() {
+        return new Value.MapValue(new LinkedHashMap<>());
     }
 
     /**
@@ -150,5 +150,5 @@ public record ModuleCall<A extends Record>(
      * @param truth its value; empty if not yet known, which happens only in a plan
      * @param seen the values that it references, keyed as written, with secrets masked
      */
-    public record Judged(String text, Optional<Boolean> truth, Value.Fields seen) {}
+    public record Judged(String text, Optional<Boolean> truth, Value.MapValue seen) {}
 }

@@ -17,7 +17,7 @@ public sealed interface ObservationMethod<S> {
     /**
      * An observation that needs more than one script, such as a query to a port through the host.
      */
-    record Direct<S>(Look<S> look) implements ObservationMethod<S> {}
+    record Direct<S>(Observer<S> look) implements ObservationMethod<S> {}
 
     /** A state that follows from the arguments, without querying the host. */
     record Known<S>(S state) implements ObservationMethod<S> {}
@@ -31,7 +31,7 @@ public sealed interface ObservationMethod<S> {
 
     /** Observes a host using any number of round trips. */
     @FunctionalInterface
-    interface Look<S> {
+    interface Observer<S> {
         S at(HostAccess host) throws Failure, InterruptedException;
     }
 }

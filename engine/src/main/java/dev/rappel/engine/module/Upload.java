@@ -21,10 +21,10 @@ public record Upload(
      * The root-owned directory on a host for files that are prefetched ahead of their task, each
      * named by its SHA-256. Files found here are not sent again.
      */
-    public static final String EARLY = "/var/lib/rappel/early";
+    public static final String PREFETCH_DIRECTORY = "/var/lib/rappel/early";
 
     /** The size in bytes below which prefetching gains nothing. */
-    public static final long LARGE = 4 * 1024 * 1024;
+    public static final long PREFETCH_THRESHOLD = 4 * 1024 * 1024;
 
     /** Creates an upload that first checks the existing file. */
     public Upload(FileContent content, String target, String mode, Optional<String> owner) {
@@ -37,13 +37,13 @@ public record Upload(
         }
     }
 
-    /** Returns the upload that prefetches this content into {@link #EARLY}. */
-    public Upload early() {
-        return new Upload(content, EARLY + "/" + content.sha256(), "600", Optional.empty());
+    /** Returns the upload that prefetches this content into {@link #PREFETCH_DIRECTORY}. */
+    public Upload prefetch() {
+        return new Upload(content, PREFETCH_DIRECTORY + "/" + content.sha256(), "600", Optional.empty());
     }
 
     /** Whether this is a prefetch, for which no task is waiting yet. */
-    public boolean isEarly() {
-        return target.startsWith(EARLY + "/");
+    public boolean isPrefetch() {
+        return target.startsWith(PREFETCH_DIRECTORY + "/");
     }
 }

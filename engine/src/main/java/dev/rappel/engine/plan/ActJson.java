@@ -143,7 +143,7 @@ public final class ActJson {
                 run.set("script", values.text(script.text()));
                 ArrayNode parameters = run.putArray("parameters");
                 script.parameters().forEach(p -> parameters.add(values.write(p)));
-                run.set("environment", values.write(new Value.Fields(script.environment())));
+                run.set("environment", values.write(new Value.MapValue(script.environment())));
                 run.put("deadline", script.deadline().toString());
             }
             case Step.Put(Upload upload) -> {
@@ -163,7 +163,7 @@ public final class ActJson {
             List<Value> parameters = new ArrayList<>();
             run.path("parameters").forEach(p -> parameters.add(ValueJson.read(p)));
             SequencedMap<String, Value> environment =
-                    ValueJson.read(run.path("environment")) instanceof Value.Fields(var fields)
+                    ValueJson.read(run.path("environment")) instanceof Value.MapValue(var fields)
                             ? fields
                             : new LinkedHashMap<>();
             return new Step.Run(

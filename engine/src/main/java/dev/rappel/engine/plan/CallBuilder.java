@@ -83,12 +83,12 @@ final class CallBuilder<A extends Record> {
         return unknown;
     }
 
-    Optional<Diagnostic> wrong() {
+    Optional<Diagnostic> error() {
         return error;
     }
 
     void add(String name, Optional<DeclaredArgument> declared, TemplatedValue input) {
-        if (input instanceof TemplatedValue.Offered(String variable, TemplatedValue value)) {
+        if (input instanceof TemplatedValue.Fallback(String variable, TemplatedValue value)) {
             if (!(names.find(variable) instanceof NameBindings.Absent)) {
                 add(name, declared, value);
             }
@@ -136,20 +136,20 @@ final class CallBuilder<A extends Record> {
     private void registerSecrets(TemplatedValue input, Value value) {
         switch (input) {
             case TemplatedValue.Items(var inputs, SourceSpan _)
-                    when value instanceof Value.Items(var items) -> {
+                    when value instanceof Value.ListValue(var items) -> {
                 for (int i = 0; i < inputs.size(); i++) {
                     registerSecrets(inputs.get(i), items.get(i));
                 }
             }
             case TemplatedValue.Fields(var inputs, SourceSpan _)
-                    when value instanceof Value.Fields(var fields) ->
+                    when value instanceof Value.MapValue(var fields) ->
                     inputs.forEach((name, one) ->
                             Optional.ofNullable(fields.get(name))
                                     .ifPresent(v -> registerSecrets(one, v)));
             case TemplatedValue.Filled filled
                     when !(filled.wanted() instanceof ValueType.Secret) -> {}
             case TemplatedValue.TemplateFile _ -> {}
-            default -> SecretTexts.tell(value, secrets::add);
+            default -> SecretTexts.maskSecrets(value, secrets::add);
         }
     }
 
@@ -214,12 +214,12 @@ final class CallBuilder<A extends Record> {
             }
         }
         judged.put(name, verdicts);
-        given.put(name, new Value.Items(texts));
+        given.put(name, new Value.ListValue(texts));
     }
 
     private ModuleCall.Judged judged(Expression expression, Optional<Boolean> truth) {
         return new ModuleCall.Judged(
-                expression.text(), truth, ConditionEvaluator.seen(expression, names, secrets));
+                expression.text(), truth, ConditionEvaluator.referencedValues(expression, names, secrets));
     }
 
     private static void collect(TemplatedValue input, List<Expression> expressions) {
@@ -265,9 +265,9 @@ final class CallBuilder<A extends Record> {
     }
 
     private Optional<A> decode(SourceSpan span, DiagnosticCollector problems) {
-        spec.anyName().ifPresent(any -> given.put(any, new Value.Fields(others)));
+        spec.anyName().ifPresent(any -> given.put(any, new Value.MapValue(others)));
         // Compare the written form: values such as versions can be equal but written differently.
-        YamlNode node = YamlNodes.of(new Value.Fields(given), span);
+        YamlNode node = YamlNodes.of(new Value.MapValue(given), span);
         Decoded cached = decodedCache.get(span);
         if (cached != null && cached.given().equals(node)) {
             return Optional.of(spec.schema().record().cast(cached.arguments()));
@@ -294,7 +294,7 @@ final class CallBuilder<A extends Record> {
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<A> args = decode(span, problems);
         if (args.isEmpty()) {
-            return new CallResolution.Wrong(problems.sorted().getFirst());
+            return new CallResolution.Invalid(problems.sorted().getFirst());
         }
         // Safe: a module source always pairs a module with its own spec.
         @SuppressWarnings("unchecked")

@@ -82,7 +82,7 @@ public sealed interface CallResolution {
         }
 
         /** Returns this call with the result and change recorded by the run being resumed. */
-        Ready<A, S> resuming(Optional<Value.Fields> result, Optional<FinishedChange> change) {
+        Ready<A, S> resuming(Optional<Value.MapValue> result, Optional<FinishedChange> change) {
             return with(result.map(call::resuming).orElse(call), change);
         }
 
@@ -99,13 +99,13 @@ public sealed interface CallResolution {
          * Checks whether the service that this act interrupted may be interrupted again for a
          * rollback.
          */
-        public GuardVerdict guardBack(HostAccess host, Act act)
+        public GuardVerdict guardUndo(HostAccess host, Act act)
                 throws Failure, InterruptedException {
             return module.guardUndo(host, call, act);
         }
 
         /** Explains why a rollback script failed. */
-        public String whyNotBack(ScriptResult reply) {
+        public String undoFailure(ScriptResult reply) {
             return module.undoFailure(reply);
         }
 
@@ -126,5 +126,5 @@ public sealed interface CallResolution {
     record Later(SequencedSet<String> names) implements CallResolution {}
 
     /** A call with an expression or argument that cannot be evaluated on this host. */
-    record Wrong(Diagnostic diagnostic) implements CallResolution {}
+    record Invalid(Diagnostic diagnostic) implements CallResolution {}
 }

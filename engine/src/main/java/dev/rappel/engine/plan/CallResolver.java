@@ -121,7 +121,7 @@ public final class CallResolver {
      */
     List<Client> clients(Host host) {
         SequencedMap<ServiceClient, Client> clients = new LinkedHashMap<>();
-        NameBindings nothing = new LearnedValues().seen(host.name());
+        NameBindings nothing = new LearnedValues().bindings(host.name());
         for (Play play : plays) {
             if (!play.hosts().contains(host.name())) {
                 continue;
@@ -173,7 +173,7 @@ public final class CallResolver {
 
     /** One iteration of a task on a host. */
     @FunctionalInterface
-    public interface Turn {
+    public interface Iteration {
         /**
          * Resolves the iteration. Call this when it starts, because earlier iterations may set
          * variables.
@@ -188,10 +188,10 @@ public final class CallResolver {
      *
      * @param learned the values set on the host by earlier tasks
      */
-    public List<Turn> turns(Play play, Task task, Host host, NameBindings learned) {
+    public List<Iteration> iterations(Play play, Task task, Host host, NameBindings learned) {
         Function<NameBindings, TaskEvaluation> with =
                 now -> new TaskEvaluation(play, task, host, now);
-        Function<CallResolution, List<Turn>> unlessSkipped =
+        Function<CallResolution, List<Iteration>> unlessSkipped =
                 reason ->
                         List.of(now -> with.apply(now).withUnknownItem().skipped().orElse(reason));
         return switch (with.apply(learned).loop().orElse(null)) {
@@ -199,7 +199,7 @@ public final class CallResolver {
             case EvaluationResult.Known(Value value) -> {
                 List<Value> items = TaskEvaluation.elements(value);
                 yield IntStream.range(0, items.size())
-                        .<Turn>mapToObj(i ->
+                        .<Iteration>mapToObj(i ->
                                 now ->
                                         resolve(
                                                 play,
@@ -212,7 +212,7 @@ public final class CallResolver {
             case EvaluationResult.Unknown(var names) ->
                     unlessSkipped.apply(new CallResolution.Later(names));
             case EvaluationResult.Failed(var error) ->
-                    unlessSkipped.apply(new CallResolution.Wrong(error));
+                    unlessSkipped.apply(new CallResolution.Invalid(error));
         };
     }
 
@@ -236,8 +236,8 @@ public final class CallResolver {
             Play play, Task task, Host host, int iteration, NameBindings learned) {
         NameBindings names = play.names().bindings(host, task.vars(), learned, secrets::add);
         Optional<CallResolution> blocker =
-                IncludeConditionEvaluator.hindrance(play, task, host, learned)
-                        .or(() -> ConditionEvaluator.hindrance(task.when(), names));
+                IncludeConditionEvaluator.firstUnmet(play, task, host, learned)
+                        .or(() -> ConditionEvaluator.firstUnmet(task.when(), names));
         if (blocker.isPresent()) {
             return blocker.get();
         }
@@ -263,7 +263,7 @@ public final class CallResolver {
         return ready.resuming(resumed.result(task, host), finished);
     }
 
-    private boolean isMasked(Value.Fields result) {
+    private boolean isMasked(Value.MapValue result) {
         return SecretTexts.isIn(result)
                 || new ValueJson(secrets).write(result).toString().contains(SecretMasker.MASK);
     }
@@ -284,13 +284,13 @@ public final class CallResolver {
                 case EvaluationResult.Known _ -> {}
                 case EvaluationResult.Unknown(var more) -> unknown.addAll(more);
                 case EvaluationResult.Failed(var diagnostic) -> {
-                    return new CallResolution.Wrong(diagnostic);
+                    return new CallResolution.Invalid(diagnostic);
                 }
             }
         }
         RunAs rights = rights(task.become(), on, names);
-        if (builder.wrong().isPresent()) {
-            return new CallResolution.Wrong(builder.wrong().get());
+        if (builder.error().isPresent()) {
+            return new CallResolution.Invalid(builder.error().get());
         }
         if (!unknown.isEmpty()) {
             return new CallResolution.Later(unknown);

@@ -20,7 +20,7 @@ public final class ConditionEvaluator {
      * Returns the outcome of the first condition that is false, unknown or invalid; empty if all
      * are true.
      */
-    static Optional<CallResolution> hindrance(List<Expression> when, NameBindings names) {
+    static Optional<CallResolution> firstUnmet(List<Expression> when, NameBindings names) {
         for (Expression condition : when) {
             switch (condition.evaluate(names)) {
                 case EvaluationResult.Known(Value value) -> {
@@ -32,7 +32,7 @@ public final class ConditionEvaluator {
                     return Optional.of(new CallResolution.Later(unknown));
                 }
                 case EvaluationResult.Failed(var diagnostic) -> {
-                    return Optional.of(new CallResolution.Wrong(diagnostic));
+                    return Optional.of(new CallResolution.Invalid(diagnostic));
                 }
             }
         }
@@ -43,7 +43,7 @@ public final class ConditionEvaluator {
      * Returns the values that a condition reads, keyed by the paths written in it, with secrets
      * masked for display.
      */
-    public static Value.Fields seen(
+    public static Value.MapValue referencedValues(
             Expression condition, NameBindings names, KnownSecrets secrets) {
         SequencedMap<String, Value> seen = new LinkedHashMap<>();
         condition
@@ -54,7 +54,7 @@ public final class ConditionEvaluator {
                                 SecretTexts.isIn(value)
                                         ? new Value.Secret(value)
                                         : masked(value, secrets)));
-        return new Value.Fields(seen);
+        return new Value.MapValue(seen);
     }
 
     /**

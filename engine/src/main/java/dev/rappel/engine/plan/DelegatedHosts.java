@@ -42,7 +42,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
                 for (Task task : play.tasks()) {
                     if (task.delegateTo().isPresent()) {
                         boolean complete =
-                                new Finding(play, task, inventory, told, problems).in(hosts);
+                                new DelegatedTask(play, task, inventory, told, problems).in(hosts);
                         open = complete ? open : open.or(() -> Optional.of(play));
                     }
                 }
@@ -52,11 +52,11 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
     }
 
     /** A delegated task. */
-    private record Finding(
+    private record DelegatedTask(
             Play play,
             Task task,
             Inventory inventory,
-            AssignedVariables told,
+            AssignedVariables assigned,
             DiagnosticCollector problems) {
 
         /** Adds the task's targets to {@code hosts}; returns whether all of them are known. */
@@ -65,9 +65,9 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
             boolean literal =
                     task.delegateTo().filter(TemplatedValue.Known.class::isInstance).isPresent();
             boolean complete = true;
-            for (Host host : Planner.doing(play, task, inventory)) {
+            for (Host host : Planner.executors(play, task, inventory)) {
                 List<EvaluationResult> names =
-                        new TaskEvaluation(play, task, host, told.on(host.name())).delegates();
+                        new TaskEvaluation(play, task, host, assigned.on(host.name())).delegates();
                 for (EvaluationResult to : names) {
                     if (!(to instanceof EvaluationResult.Known(Value.Scalar name))) {
                         complete = false;

@@ -258,7 +258,7 @@ final class DisruptionPlanner {
                         for (Finding finding : findings.getOrDefault(place, List.of())) {
                             simulate(place, call, finding, serial);
                         }
-                    } else if (turns.get(turn).unforeseen()) {
+                    } else if (turns.get(turn).isUnpredictable()) {
                         forgetStops(host, _ -> true);
                     }
                 }

@@ -23,7 +23,7 @@ public record FinishedChange(
         String title,
         Optional<String> arguments,
         List<Act> acts,
-        Value.Fields done,
+        Value.MapValue done,
         boolean reversed) {
     public FinishedChange {
         acts = List.copyOf(acts);

@@ -16,15 +16,15 @@ import java.util.Optional;
 /** Access to a host and to the other hosts of its partition. */
 public class HostAccessWithPeers implements HostAccess {
     private final HostAccess host;
-    private final Together peers;
+    private final Peers peers;
 
     /** Supplies the hosts of a partition; they are connected lazily. */
     @FunctionalInterface
-    public interface Together {
+    public interface Peers {
         List<HostAccess> hosts();
     }
 
-    public HostAccessWithPeers(HostAccess host, Together peers) {
+    public HostAccessWithPeers(HostAccess host, Peers peers) {
         this.host = host;
         this.peers = peers;
     }

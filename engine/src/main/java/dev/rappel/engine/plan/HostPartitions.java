@@ -31,7 +31,7 @@ public final class HostPartitions {
                                             .host(name)
                                             .map(h ->
                                                     play.names()
-                                                            .bindings(h, List.of(), seen.seen(name))
+                                                            .bindings(h, List.of(), seen.bindings(name))
                                                             .find(variable)))
                             .map(bound ->
                                     bound instanceof NameBindings.Known(Value.Scalar scalar)
@@ -56,7 +56,7 @@ public final class HostPartitions {
     }
 
     /** Returns all hosts of the partition that contains {@code host}. */
-    public List<String> together(String host) {
+    public List<String> partitionOf(String host) {
         return parts.values().stream()
                 .filter(p -> p.contains(host))
                 .findFirst()

@@ -27,12 +27,12 @@ public final class IncludeConditionEvaluator {
                         : play.tasks().get(task - 1).includes().stream()
                                 .map(ConditionalInclude::id)
                                 .toList();
-        NameBindings seen = values.seen(host.name());
+        NameBindings seen = values.bindings(host.name());
         for (ConditionalInclude include : play.tasks().get(task).includes()) {
             if (!enclosing.contains(include.id())) {
                 decide(play, include, host, values);
             }
-            if (hindrance(play, include, host, seen).isPresent()) {
+            if (firstUnmet(play, include, host, seen).isPresent()) {
                 // Includes nested in a skipped file are not evaluated.
                 return;
             }
@@ -41,7 +41,7 @@ public final class IncludeConditionEvaluator {
 
     private static void decide(
             Play play, ConditionalInclude include, Host host, LearnedValues values) {
-        TrackedNameBindings earlier = new TrackedNameBindings(values.seen(host.name()));
+        TrackedNameBindings earlier = new TrackedNameBindings(values.bindings(host.name()));
         Optional<CallResolution> blocker = evaluate(play, include, host, earlier);
         if (!earlier.used()) {
             // The condition uses no task results, so it need not be stored.
@@ -54,7 +54,7 @@ public final class IncludeConditionEvaluator {
         switch (blocker.get()) {
             case CallResolution.Skipped(String condition) ->
                     values.put(host.name(), include.id(), new Value.Bool(false, condition));
-            case CallResolution.Later _ -> values.later(host.name(), include.id());
+            case CallResolution.Later _ -> values.markUnknown(host.name(), include.id());
             // The task evaluates the condition again and reports the error.
             default -> values.put(host.name(), include.id(), new Value.Nothing());
         }
@@ -62,14 +62,14 @@ public final class IncludeConditionEvaluator {
 
     private static Optional<CallResolution> evaluate(
             Play play, ConditionalInclude include, Host host, NameBindings seen) {
-        return ConditionEvaluator.hindrance(
+        return ConditionEvaluator.firstUnmet(
                 include.when(), play.names().bindings(host, include.vars(), seen));
     }
 
     /** Returns why the enclosing includes prevent a task from running on a host, if they do. */
-    static Optional<CallResolution> hindrance(Play play, Task task, Host host, NameBindings seen) {
+    static Optional<CallResolution> firstUnmet(Play play, Task task, Host host, NameBindings seen) {
         return task.includes().stream()
-                .flatMap(include -> hindrance(play, include, host, seen).stream())
+                .flatMap(include -> firstUnmet(play, include, host, seen).stream())
                 .findFirst();
     }
 
@@ -77,18 +77,18 @@ public final class IncludeConditionEvaluator {
      * Picks the host for a {@code run_once} task: the first that its includes do not skip, or else
      * the first host.
      */
-    public static Host once(Play play, Task task, List<Host> hosts, LearnedValues values) {
+    public static Host runOnceHost(Play play, Task task, List<Host> hosts, LearnedValues values) {
         if (task.includes().isEmpty()) {
             return hosts.getFirst();
         }
         return hosts.stream()
-                .filter(host -> !isSkipped(play, task, host, values.seen(host.name())))
+                .filter(host -> !isSkipped(play, task, host, values.bindings(host.name())))
                 .findFirst()
                 .orElseGet(hosts::getFirst);
     }
 
     private static boolean isSkipped(Play play, Task task, Host host, NameBindings seen) {
-        return hindrance(play, task, host, seen)
+        return firstUnmet(play, task, host, seen)
                 .filter(CallResolution.Skipped.class::isInstance)
                 .isPresent();
     }
@@ -97,14 +97,14 @@ public final class IncludeConditionEvaluator {
      * Whether the task's {@code register} variable keeps its existing value: a skipped include must
      * not overwrite variables.
      */
-    public static boolean keep(Play play, Task task, Host host, NameBindings seen) {
+    public static boolean keepsRegistered(Play play, Task task, Host host, NameBindings seen) {
         return task.register()
                         .filter(n -> !(seen.find(n) instanceof NameBindings.Absent))
                         .isPresent()
                 && isSkipped(play, task, host, seen);
     }
 
-    private static Optional<CallResolution> hindrance(
+    private static Optional<CallResolution> firstUnmet(
             Play play, ConditionalInclude include, Host host, NameBindings seen) {
         return switch (seen.find(include.id())) {
             case NameBindings.Known(Value.Bool(boolean truth, String condition)) ->
@@ -130,9 +130,9 @@ public final class IncludeConditionEvaluator {
     /** Whether a condition on {@code import_playbook} is currently false for a host. */
     public static boolean skipsPlay(Play play, Host host, LearnedValues values) {
         return !play.importConditions().isEmpty()
-                && ConditionEvaluator.hindrance(
+                && ConditionEvaluator.firstUnmet(
                                 play.importConditions(),
-                                play.names().bindings(host, List.of(), values.seen(host.name())))
+                                play.names().bindings(host, List.of(), values.bindings(host.name())))
                         .filter(CallResolution.Skipped.class::isInstance)
                         .isPresent();
     }

@@ -20,7 +20,7 @@ public final class LearnedValues {
     }
 
     /** Returns a live view of a host's values. */
-    public NameBindings seen(String host) {
+    public NameBindings bindings(String host) {
         Map<String, NameBindings.Bound> known = of(host);
         return name -> known.getOrDefault(name, new NameBindings.Absent());
     }
@@ -30,7 +30,7 @@ public final class LearnedValues {
     }
 
     /** Marks a variable as unknown until its task has run on the host. */
-    public void later(String host, String name) {
+    public void markUnknown(String host, String name) {
         bind(host, name, new NameBindings.Unknown());
     }
 

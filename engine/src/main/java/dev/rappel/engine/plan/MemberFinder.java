@@ -102,7 +102,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                             .bindings(
                                     play.names().host(host).orElseThrow(),
                                     taskVariables,
-                                    values.seen(host),
+                                    values.bindings(host),
                                     calls.secrets()::add);
             RecordSchema<R> schema = RecordSchema.of(type);
             SequencedMap<String, Value> given = new LinkedHashMap<>();
@@ -111,14 +111,14 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 if (component.variable().map(names::find).orElse(null)
                         instanceof NameBindings.Known(Value value)) {
                     if (component.type() instanceof ValueType.Secret) {
-                        SecretTexts.tellAll(value, calls.secrets()::add);
+                        SecretTexts.maskAll(value, calls.secrets()::add);
                     }
                     given.put(component.name(), value);
                     variables.add(component.variable().orElseThrow());
                 }
             }
             DiagnosticCollector problems = new DiagnosticCollector();
-            return schema.decode(YamlNodes.of(new Value.Fields(given), play.span()), problems)
+            return schema.decode(YamlNodes.of(new Value.MapValue(given), play.span()), problems)
                     .orElseThrow(() ->
                             Failure.of(
                                             Failure.Kind.INVALID,

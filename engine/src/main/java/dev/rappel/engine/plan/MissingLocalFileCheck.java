@@ -70,7 +70,7 @@ public final class MissingLocalFileCheck {
             TemplatedValue given =
                     argument.getValue()
                                     instanceof
-                                    TemplatedValue.Offered(String _, TemplatedValue value)
+                                    TemplatedValue.Fallback(String _, TemplatedValue value)
                             ? value
                             : argument.getValue();
             if (given instanceof TemplatedValue.Filled path

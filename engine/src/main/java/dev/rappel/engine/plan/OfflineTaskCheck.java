@@ -47,7 +47,7 @@ public final class OfflineTaskCheck {
      *
      * @param secrets the secrets that {@code calls} registers
      */
-    public static List<Diagnostic> wrong(
+    public static List<Diagnostic> errors(
             List<Playbook> playbooks,
             CallResolver calls,
             Inventory inventory,
@@ -59,7 +59,7 @@ public final class OfflineTaskCheck {
                 check.told.learn(play);
                 play.tasks().stream()
                         .filter(task -> !takesFile(task))
-                        .forEach(task -> check.wrong(play, task).ifPresent(invalid::add));
+                        .forEach(task -> check.errors(play, task).ifPresent(invalid::add));
                 play.strategy().guard().stream()
                         .flatMap(task -> check.changes(play, task).stream())
                         .forEach(invalid::add);
@@ -74,7 +74,7 @@ public final class OfflineTaskCheck {
                 .limit(1)
                 .flatMap(name -> inventory.host(name).stream())
                 .flatMap(host ->
-                        calls.turns(play, task, host, told.on(host.name())).stream()
+                        calls.iterations(play, task, host, told.on(host.name())).stream()
                                 .map(iteration -> iteration.prepare(told.on(host.name()))))
                 .filter(call -> call instanceof CallResolution.Ready<?, ?> r && r.mayChangeHost())
                 .findFirst()
@@ -99,19 +99,19 @@ public final class OfflineTaskCheck {
                 .anyMatch(ArgumentTextKind.FILE::equals);
     }
 
-    private Optional<Diagnostic> wrong(Play play, Task task) {
-        return Planner.doing(play, task, inventory).stream()
+    private Optional<Diagnostic> errors(Play play, Task task) {
+        return Planner.executors(play, task, inventory).stream()
                 .limit(MAX_HOSTS)
-                .flatMap(host -> wrong(play, task, host).stream())
+                .flatMap(host -> errors(play, task, host).stream())
                 .findFirst();
     }
 
-    private Optional<Diagnostic> wrong(Play play, Task task, Host host) {
+    private Optional<Diagnostic> errors(Play play, Task task, Host host) {
         NameBindings seen = told.on(host.name());
-        return calls.turns(play, task, host, seen).stream()
+        return calls.iterations(play, task, host, seen).stream()
                 .map(iteration -> iteration.prepare(seen))
-                .filter(CallResolution.Wrong.class::isInstance)
-                .map(invalid -> ((CallResolution.Wrong) invalid).diagnostic())
+                .filter(CallResolution.Invalid.class::isInstance)
+                .map(invalid -> ((CallResolution.Invalid) invalid).diagnostic())
                 .filter(diagnostic -> diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE)
                 // These diagnostics are printed unmasked; the plan reports this one instead.
                 .filter(d -> !secrets.occurIn(d.title()))
@@ -124,7 +124,7 @@ public final class OfflineTaskCheck {
         Set<String> used = new TreeSet<>();
         task.conditions().forEach(condition -> used.addAll(condition.names()));
         task.arguments().values().stream()
-                .filter(input -> !(input instanceof TemplatedValue.Offered))
+                .filter(input -> !(input instanceof TemplatedValue.Fallback))
                 .forEach(input -> used.addAll(TemplatedValueEvaluator.names(input)));
         Diagnostic noted = invalid.note("on `" + host.name() + "`");
         for (String name : used) {

@@ -44,7 +44,7 @@ public record PlanRequest(
      * Returns the shell-quoted arguments of {@code rappel plan} or {@code rappel run} that repeat
      * this request.
      */
-    public String words() {
+    public String quotedArguments() {
         return quote(arguments());
     }
 

@@ -25,13 +25,13 @@ import java.util.function.BooleanSupplier;
  * @param outcome the predicted outcome
  * @param result the value for {@code register}; empty if not known yet
  * @param facts the facts that the call sets; empty if their values are unknown until it has run
- * @param speaks whether the call prints a message from the playbook's author
+ * @param printsMessage whether the call prints a message from the playbook's author
  */
 record PlannedCallResult(
         PlannedOutcome outcome,
-        Optional<Value.Fields> result,
+        Optional<Value.MapValue> result,
         Optional<Map<String, Value>> facts,
-        boolean speaks) {
+        boolean printsMessage) {
     private static final String EARLIER = "earlier tasks";
 
     /** A call whose outcome cannot be known yet. */
@@ -58,15 +58,15 @@ record PlannedCallResult(
      *
      * @param here the acts on its host, oldest first
      * @param changes whether anything changes on any host
-     * @param unforeseen whether there may be changes beyond the declared acts
-     * @param told whether the task uses values set by earlier tasks
+     * @param unpredictable whether there may be changes beyond the declared acts
+     * @param usesEarlierResults whether the task uses values set by earlier tasks
      */
-    record Before(List<Act> here, boolean changes, boolean unforeseen, BooleanSupplier told) {
+    record Before(List<Act> here, boolean changes, boolean unpredictable, BooleanSupplier usesEarlierResults) {
         private boolean lifts(Change.Lifted lifted) {
             return switch (lifted) {
                 case NEVER -> false;
-                case BY_PROGRAMS -> changes && unforeseen;
-                case BY_RESULTS -> changes && told.getAsBoolean();
+                case BY_PROGRAMS -> changes && unpredictable;
+                case BY_RESULTS -> changes && usesEarlierResults.getAsBoolean();
                 case BY_ACTS -> changes;
             };
         }
@@ -77,7 +77,7 @@ record PlannedCallResult(
      *
      * @param elsewhere whether the call may observe other hosts than its own
      */
-    static <A extends Record, S> PlannedCallResult make(
+    static <A extends Record, S> PlannedCallResult plan(
             CallResolution.Ready<A, S> ready,
             Task task,
             HostObserver.Host host,
@@ -147,7 +147,7 @@ record PlannedCallResult(
             Task task,
             NameBindings names,
             boolean afterChanges) {
-        Value.Fields result =
+        Value.MapValue result =
                 RegisteredResultBuilder.of(
                         module.result(state, ready.call()), ready.changedEarlier());
         if (task.retry().isPresent()) {
@@ -181,7 +181,7 @@ record PlannedCallResult(
                         : Optional.empty();
         TreeSet<String> unknown = new TreeSet<>(some.unknown());
         if (ready.changesAnything(some.acts())) {
-            unknown.add(PlannedOutcome.REST);
+            unknown.add(PlannedOutcome.SIDE_EFFECTS);
         }
         PlannedOutcome outcome = new PlannedOutcome.Acts(some.acts(), cannotUndo, unknown);
         if (!some.unknown().isEmpty()) {

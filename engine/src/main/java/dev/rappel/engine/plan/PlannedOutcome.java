@@ -12,7 +12,7 @@ public sealed interface PlannedOutcome {
      * The entry in {@link Acts#unknown} for acts with undeclared side effects. It is stored in
      * saved plans, and sorts after the names of result fields.
      */
-    String REST = "what later tasks find there";
+    String SIDE_EFFECTS = "what later tasks find there";
 
     /**
      * The host is already in the desired state.
@@ -60,9 +60,9 @@ public sealed interface PlannedOutcome {
     }
 
     /** Whether the task may make changes that the plan cannot predict. */
-    default boolean unforeseen() {
+    default boolean isUnpredictable() {
         return this instanceof Later
-                || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(REST));
+                || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(SIDE_EFFECTS));
     }
 
     /** Whether the task changes the host or is known later. */

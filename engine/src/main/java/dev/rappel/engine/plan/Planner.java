@@ -126,8 +126,8 @@ public final class Planner {
                 partitions,
                 disruptingCalls,
                 (host, rights) ->
-                        PrefetchedHost.nothing(hosts(List.of(host)).getFirst())
-                                .seen(
+                        PrefetchedHost.empty(hosts(List.of(host)).getFirst())
+                                .wrap(
                                         hosts.to(host, rights),
                                         rights,
                                         () -> together(host, rights, partitions),
@@ -176,10 +176,10 @@ public final class Planner {
         List<String> executors =
                 groups.stream()
                         .map(g ->
-                                IncludeConditionEvaluator.once(play, task, hosts(g), values).name())
+                                IncludeConditionEvaluator.runOnceHost(play, task, hosts(g), values).name())
                         .toList();
         boolean afterChanges = changes;
-        List<HostTurns> hostTurns =
+        List<HostIterations> hostTurns =
                 parallel.map(
                         executors,
                         host ->
@@ -196,7 +196,7 @@ public final class Planner {
                 host.acts()
                         .forEach((on, acts) ->
                                 planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
-        List<List<PlannedCallResult>> turns = hostTurns.stream().map(HostTurns::turns).toList();
+        List<List<PlannedCallResult>> turns = hostTurns.stream().map(HostIterations::turns).toList();
         List<TaskPlan.HostOutlook> outlooks = new ArrayList<>();
         for (int i = 0; i < executors.size(); i++) {
             List<PlannedCallResult> own = turns.get(i);
@@ -204,23 +204,23 @@ public final class Planner {
                     new TaskPlan.HostOutlook(
                             executors.get(i),
                             own.stream().map(PlannedCallResult::outcome).toList()));
-            List<Value.Fields> results = own.stream().flatMap(t -> t.result().stream()).toList();
+            List<Value.MapValue> results = own.stream().flatMap(t -> t.result().stream()).toList();
             Host executor = inventory.host(executors.get(i)).orElseThrow();
             boolean kept =
-                    IncludeConditionEvaluator.keep(
-                            play, task, executor, values.seen(executor.name()));
+                    IncludeConditionEvaluator.keepsRegistered(
+                            play, task, executor, values.bindings(executor.name()));
             for (Host host : hosts(groups.get(i))) {
                 if (!host.name()
                         .equals(executor.name())) { // the executor was updated per iteration
                     own.forEach(call -> learn(task, host.name(), call));
                 }
                 if (!kept) {
-                    new TaskEvaluation(play, task, host, values.seen(host.name()))
+                    new TaskEvaluation(play, task, host, values.bindings(host.name()))
                             .register(values, results, results.size() == own.size());
                 }
             }
         }
-        printsMessages |= turns.stream().flatMap(List::stream).anyMatch(PlannedCallResult::speaks);
+        printsMessages |= turns.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
         changes |=
                 outlooks.stream()
                         .flatMap(o -> o.turns().stream())
@@ -228,7 +228,7 @@ public final class Planner {
         unpredictable |=
                 outlooks.stream()
                         .flatMap(o -> o.turns().stream())
-                        .anyMatch(PlannedOutcome::unforeseen);
+                        .anyMatch(PlannedOutcome::isUnpredictable);
         return new TaskPlan(
                 number,
                 title(play, task, executors),
@@ -287,12 +287,12 @@ public final class Planner {
     }
 
     /** Returns the hosts that will execute a task, as far as is known before the run. */
-    static List<Host> doing(Play play, Task task, Inventory inventory) {
+    static List<Host> executors(Play play, Task task, Inventory inventory) {
         LearnedValues nothing = new LearnedValues();
         return groups(play, task, play.hosts(), HostPartitions.of(play, inventory, nothing))
                 .stream()
                 .map(group -> group.stream().flatMap(n -> inventory.host(n).stream()).toList())
-                .map(group -> IncludeConditionEvaluator.once(play, task, group, nothing))
+                .map(group -> IncludeConditionEvaluator.runOnceHost(play, task, group, nothing))
                 .toList();
     }
 
@@ -304,7 +304,7 @@ public final class Planner {
                                 CallResolver.title(
                                         task,
                                         play.names()
-                                                .bindings(h, task.vars(), values.seen(h.name()))))
+                                                .bindings(h, task.vars(), values.bindings(h.name()))))
                         .distinct()
                         .limit(2)
                         .toList();
@@ -318,9 +318,9 @@ public final class Planner {
      *
      * @param acts the acts, by the host that they run on
      */
-    private record HostTurns(List<PlannedCallResult> turns, Map<String, List<Act>> acts) {}
+    private record HostIterations(List<PlannedCallResult> turns, Map<String, List<Act>> acts) {}
 
-    private HostTurns turns(
+    private HostIterations turns(
             Play play,
             Task task,
             int number,
@@ -333,10 +333,10 @@ public final class Planner {
                 inventory
                         .host(name)
                         .orElseThrow(() -> new IllegalStateException("no host " + name));
-        HostTurns all = new HostTurns(new ArrayList<>(), new HashMap<>());
+        HostIterations all = new HostIterations(new ArrayList<>(), new HashMap<>());
         PrefetchedHost prefetched = prefetch.at(host);
-        for (CallResolver.Turn iteration : prefetched.turns(play, task, calls)) {
-            CallResolution resolved = iteration.prepare(values.seen(name));
+        for (CallResolver.Iteration iteration : prefetched.turns(play, task, calls)) {
+            CallResolution resolved = iteration.prepare(values.bindings(name));
             PlannedCallResult call =
                     switch (resolved) {
                         case CallResolution.Ready<?, ?> ready ->
@@ -353,7 +353,7 @@ public final class Planner {
                                 PlannedCallResult.skipped(condition);
                         case CallResolution.Later(var names) ->
                                 PlannedCallResult.later(String.join(", ", names));
-                        case CallResolution.Wrong(var diagnostic) ->
+                        case CallResolution.Invalid(var diagnostic) ->
                                 // No change on a host can create a missing local file.
                                 afterChanges
                                                 && diagnostic.code()
@@ -381,8 +381,8 @@ public final class Planner {
      * Whether a task uses values set by earlier tasks, and may therefore become valid at run time.
      */
     private boolean usesEarlier(Play play, Task task, Host host) {
-        TrackedNameBindings earlier = new TrackedNameBindings(values.seen(host.name()));
-        calls.turns(play, task, host, earlier).forEach(call -> call.prepare(earlier));
+        TrackedNameBindings earlier = new TrackedNameBindings(values.bindings(host.name()));
+        calls.iterations(play, task, host, earlier).forEach(call -> call.prepare(earlier));
         return earlier.used();
     }
 
@@ -412,19 +412,19 @@ public final class Planner {
                         earlier, afterChanges, unpredictable, () -> usesEarlier(play, task, host));
         HostObserver.Host on =
                 () ->
-                        prefetched.seen(
+                        prefetched.wrap(
                                 hosts.to(ready.on(), ready.rights()),
                                 ready.rights(),
                                 () -> together(ready.on(), ready.rights(), partitions),
                                 unreachable);
         PlannedCallResult call =
-                PlannedCallResult.make(
+                PlannedCallResult.plan(
                         ready,
                         task,
                         on,
                         before,
                         task.runOnce() || !ready.on().equals(host.name()),
-                        play.names().bindings(host, task.vars(), values.seen(host.name())));
+                        play.names().bindings(host, task.vars(), values.bindings(host.name())));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
             here.addAll(acts);
         }
@@ -432,7 +432,7 @@ public final class Planner {
     }
 
     private List<HostAccess> together(String host, RunAs rights, HostPartitions partitions) {
-        return HostAccessWithPeers.partitionHosts(hosts, partitions.together(host), rights);
+        return HostAccessWithPeers.partitionHosts(hosts, partitions.partitionOf(host), rights);
     }
 
     /** Makes an iteration's facts and variables visible to later iterations and tasks. */
@@ -442,18 +442,18 @@ public final class Planner {
         } else {
             task.module().facts().stream()
                     .map(DeclaredOutput::name)
-                    .forEach(name -> values.later(host, name));
-            RegisteredResultBuilder.setBy(task).forEach(name -> values.later(host, name));
+                    .forEach(name -> values.markUnknown(host, name));
+            RegisteredResultBuilder.setBy(task).forEach(name -> values.markUnknown(host, name));
         }
     }
 
     /** Whether any task prints a message from the playbook's author. */
-    public boolean speaks() {
+    public boolean printsMessages() {
         return printsMessages;
     }
 
     /** Returns the values on each host after planning, for display. */
-    public LearnedValues world() {
+    public LearnedValues learnedValues() {
         return values;
     }
 }

@@ -28,24 +28,24 @@ import java.util.concurrent.ExecutionException;
 final class PrefetchedHost {
     private final Host host;
     private final LearnedValues values;
-    private final CompletableFuture<WorkedOut> workedOut = new CompletableFuture<>();
+    private final CompletableFuture<Prefetched> workedOut = new CompletableFuture<>();
 
     /**
-     * @param then the modification count of the learned values when the iterations were resolved
+     * @param version the modification count of the learned values when the iterations were resolved
      * @param turns the resolved iterations, by task
      * @param answers the script results, by user and script; empty if the script must run again
      */
-    private record WorkedOut(
-            long then, Map<Task, List<TurnThen>> turns, Map<Question, Answer> answers) {
-        static final WorkedOut NOTHING = new WorkedOut(-1, Map.of(), Map.of());
+    private record Prefetched(
+            long version, Map<Task, List<ResolvedIteration>> turns, Map<ScriptKey, PendingResult> answers) {
+        static final Prefetched NOTHING = new Prefetched(-1, Map.of(), Map.of());
     }
 
     /** An iteration and its resolution at prefetch time. */
-    private record TurnThen(CallResolver.Turn turn, CallResolution prepared) {}
+    private record ResolvedIteration(CallResolver.Iteration turn, CallResolution prepared) {}
 
-    private record Question(RunAs rights, Script script) {}
+    private record ScriptKey(RunAs rights, Script script) {}
 
-    private static final class Answer extends CompletableFuture<Optional<ScriptResult>> {}
+    private static final class PendingResult extends CompletableFuture<Optional<ScriptResult>> {}
 
     PrefetchedHost(Host host, LearnedValues values) {
         this.host = host;
@@ -53,46 +53,46 @@ final class PrefetchedHost {
     }
 
     /** Returns an instance with nothing prefetched. */
-    static PrefetchedHost nothing(Host host) {
+    static PrefetchedHost empty(Host host) {
         PrefetchedHost nothing = new PrefetchedHost(host, new LearnedValues());
-        nothing.over();
+        nothing.finish();
         return nothing;
     }
 
     /** Resolves the tasks as far as possible and runs their observation scripts on the host. */
-    void look(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
+    void prefetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
             throws InterruptedException {
         try {
             fetch(play, tasks, calls, hosts);
         } finally {
-            over();
+            finish();
         }
     }
 
     private void fetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts)
             throws InterruptedException {
         long then = values.changes();
-        Map<Task, List<TurnThen>> turns = new HashMap<>();
-        SequencedMap<Question, Answer> answers = new LinkedHashMap<>();
+        Map<Task, List<ResolvedIteration>> turns = new HashMap<>();
+        SequencedMap<ScriptKey, PendingResult> answers = new LinkedHashMap<>();
         for (Task task : tasks) {
-            List<TurnThen> all = new ArrayList<>();
-            for (CallResolver.Turn turn : calls.turns(play, task, host, values.seen(host.name()))) {
-                CallResolution prepared = turn.prepare(values.seen(host.name()));
-                all.add(new TurnThen(turn, prepared));
-                scriptOf(prepared).ifPresent(a -> answers.put(a, new Answer()));
+            List<ResolvedIteration> all = new ArrayList<>();
+            for (CallResolver.Iteration turn : calls.iterations(play, task, host, values.bindings(host.name()))) {
+                CallResolution prepared = turn.prepare(values.bindings(host.name()));
+                all.add(new ResolvedIteration(turn, prepared));
+                scriptOf(prepared).ifPresent(a -> answers.put(a, new PendingResult()));
             }
             turns.put(task, all);
         }
-        workedOut.complete(new WorkedOut(then, turns, answers));
-        Map<RunAs, List<Question>> byUser = new LinkedHashMap<>();
+        workedOut.complete(new Prefetched(then, turns, answers));
+        Map<RunAs, List<ScriptKey>> byUser = new LinkedHashMap<>();
         answers.sequencedKeySet()
                 .forEach(a -> byUser.computeIfAbsent(a.rights(), _ -> new ArrayList<>()).add(a));
         for (var same : byUser.entrySet()) {
-            Iterator<Answer> next = same.getValue().stream().map(answers::get).iterator();
+            Iterator<PendingResult> next = same.getValue().stream().map(answers::get).iterator();
             try {
                 hosts.to(host.name(), same.getKey())
                         .look(
-                                same.getValue().stream().map(Question::script).toList(),
+                                same.getValue().stream().map(ScriptKey::script).toList(),
                                 reply -> next.next().complete(Optional.of(reply)));
             } catch (Failure failure) {
                 // The failed script is the first one without a result. Other errors, such as a
@@ -109,12 +109,12 @@ final class PrefetchedHost {
      * Returns the script to prefetch for a call. Shared observations are skipped, as they have
      * their own cache.
      */
-    private Optional<Question> scriptOf(CallResolution turn) {
+    private Optional<ScriptKey> scriptOf(CallResolution turn) {
         return turn instanceof CallResolution.Ready<?, ?> ready
                         && ready.on().equals(host.name())
                         && ready.observe() instanceof ObservationMethod.Scripted<?> s
                         && !(s.script().impact() instanceof Script.Impact.Shared)
-                ? Optional.of(new Question(ready.rights(), s.script()))
+                ? Optional.of(new ScriptKey(ready.rights(), s.script()))
                 : Optional.empty();
     }
 
@@ -122,17 +122,17 @@ final class PrefetchedHost {
      * Returns a task's iterations, reusing their prefetched resolutions unless a learned value has
      * changed since.
      */
-    List<CallResolver.Turn> turns(Play play, Task task, CallResolver calls)
+    List<CallResolver.Iteration> turns(Play play, Task task, CallResolver calls)
             throws InterruptedException {
-        WorkedOut known = await(workedOut);
-        List<TurnThen> turns = known.turns().get(task);
-        if (turns == null || known.then() != values.changes()) {
-            return calls.turns(play, task, host, values.seen(host.name()));
+        Prefetched known = await(workedOut);
+        List<ResolvedIteration> turns = known.turns().get(task);
+        if (turns == null || known.version() != values.changes()) {
+            return calls.iterations(play, task, host, values.bindings(host.name()));
         }
         return turns.stream()
-                .<CallResolver.Turn>map(w ->
+                .<CallResolver.Iteration>map(w ->
                         seen ->
-                                known.then() == values.changes()
+                                known.version() == values.changes()
                                         ? w.prepared()
                                         : w.turn().prepare(seen))
                 .toList();
@@ -142,10 +142,10 @@ final class PrefetchedHost {
      * Wraps host access for planning, so that prefetched scripts are answered without running
      * again.
      */
-    HostAccess seen(
+    HostAccess wrap(
             HostAccess access,
             RunAs rights,
-            HostAccessWithPeers.Together together,
+            HostAccessWithPeers.Peers together,
             List<String> unreachable) {
         return new HostAccessWithPeers(access, together) {
             @Override
@@ -160,7 +160,7 @@ final class PrefetchedHost {
 
             @Override
             public ScriptResult run(Script script) throws Failure, InterruptedException {
-                Answer answer = await(workedOut).answers().get(new Question(rights, script));
+                PendingResult answer = await(workedOut).answers().get(new ScriptKey(rights, script));
                 Optional<ScriptResult> reply =
                         answer == null || !name().equals(host.name())
                                 ? Optional.empty()
@@ -170,7 +170,7 @@ final class PrefetchedHost {
         };
     }
 
-    private static Optional<ScriptResult> reply(Answer answer)
+    private static Optional<ScriptResult> reply(PendingResult answer)
             throws Failure, InterruptedException {
         try {
             return answer.get();
@@ -182,7 +182,7 @@ final class PrefetchedHost {
         }
     }
 
-    private static WorkedOut await(CompletableFuture<WorkedOut> workedOut)
+    private static Prefetched await(CompletableFuture<Prefetched> workedOut)
             throws InterruptedException {
         try {
             return workedOut.get();
@@ -192,8 +192,8 @@ final class PrefetchedHost {
     }
 
     /** Ends the prefetch; tasks that are still waiting run their scripts themselves. */
-    private void over() {
-        boolean _ = workedOut.complete(WorkedOut.NOTHING);
+    private void finish() {
+        boolean _ = workedOut.complete(Prefetched.NOTHING);
         workedOut.join().answers().values().forEach(a -> a.complete(Optional.empty()));
     }
 }

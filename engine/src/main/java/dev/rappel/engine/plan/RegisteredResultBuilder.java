@@ -12,27 +12,27 @@ public final class RegisteredResultBuilder {
     private RegisteredResultBuilder() {}
 
     /** Returns the actual or predicted result of a task that is not skipped. */
-    public static Value.Fields of(Value.Fields result, boolean changed) {
+    public static Value.MapValue of(Value.MapValue result, boolean changed) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("changed", new Value.Bool(changed));
         fields.put("skipped", new Value.Bool(false));
         fields.putAll(result.fields());
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
     /** The result of a task whose conditions are false. */
-    public static Value.Fields skipped() {
+    public static Value.MapValue skipped() {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("changed", new Value.Bool(false));
         fields.put("skipped", new Value.Bool(true));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
     /**
      * Returns the result of a loop: {@code results} has one entry per iteration, with its {@code
      * item}.
      */
-    static Value.Fields ofLoop(List<Value.Fields> iterations, List<Value> items) {
+    static Value.MapValue ofLoop(List<Value.MapValue> iterations, List<Value> items) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put(
                 "changed", new Value.Bool(iterations.stream().anyMatch(t -> isTrue(t, "changed"))));
@@ -47,10 +47,10 @@ public final class RegisteredResultBuilder {
             if (i < items.size()) {
                 result.put(TaskEvaluation.ITEM, items.get(i));
             }
-            results.add(new Value.Fields(result));
+            results.add(new Value.MapValue(result));
         }
-        fields.put("results", new Value.Items(results));
-        return new Value.Fields(fields);
+        fields.put("results", new Value.ListValue(results));
+        return new Value.MapValue(fields);
     }
 
     /** Returns the variables that a task sets through a module such as {@code set_fact}. */
@@ -62,7 +62,7 @@ public final class RegisteredResultBuilder {
                         .toList();
     }
 
-    private static boolean isTrue(Value.Fields fields, String name) {
+    private static boolean isTrue(Value.MapValue fields, String name) {
         return fields.fields().get(name) instanceof Value.Bool(boolean truth, String _) && truth;
     }
 }

@@ -20,5 +20,5 @@ public record ResumeState(List<FinishedChange> finished, List<TaskResult> result
     }
 
     /** The result that a task had on a host. */
-    public record TaskResult(String host, int play, int task, String module, Value.Fields result) {}
+    public record TaskResult(String host, int play, int task, String module, Value.MapValue result) {}
 }

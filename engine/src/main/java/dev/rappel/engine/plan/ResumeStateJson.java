@@ -73,8 +73,8 @@ final class ResumeStateJson {
         return new ResumeState(finished, results);
     }
 
-    private static Value.Fields fields(JsonNode node) {
-        if (ValueJson.read(node) instanceof Value.Fields fields) {
+    private static Value.MapValue fields(JsonNode node) {
+        if (ValueJson.read(node) instanceof Value.MapValue fields) {
             return fields;
         }
         throw new IllegalArgumentException("not a mapping: " + node);

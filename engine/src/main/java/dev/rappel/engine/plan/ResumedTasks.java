@@ -73,7 +73,7 @@ final class ResumedTasks {
     }
 
     /** Returns the recorded result of the nearest task with the same module in the same play. */
-    Optional<Value.Fields> result(Task task, String host) {
+    Optional<Value.MapValue> result(Task task, String host) {
         Position position = positions.get(task);
         if (position == null) {
             return Optional.empty();

@@ -91,7 +91,7 @@ public final class StrategyHostSorter implements HostSorter {
     private Value value(Expression expression, Play play, String name, LearnedValues values)
             throws Failure {
         return switch (expression.evaluate(
-                play.names().bindings(host(name), List.of(), values.seen(name)))) {
+                play.names().bindings(host(name), List.of(), values.bindings(name)))) {
             case EvaluationResult.Known(Value.Secret hidden) -> hidden.reveal();
             case EvaluationResult.Known(Value value) -> value;
             case EvaluationResult.Unknown(var names) ->
@@ -142,7 +142,7 @@ public final class StrategyHostSorter implements HostSorter {
 
     private static Kind kind(Value value) {
         return switch (value) {
-            case Value.Whole _, Value.Decimal _ -> Kind.NUMBER;
+            case Value.Int _, Value.Decimal _ -> Kind.NUMBER;
             case Value.Text _ -> Kind.TEXT;
             case Value.Bool _ -> Kind.TRUTH;
             case Value.Time _ -> Kind.TIME;
@@ -158,8 +158,8 @@ public final class StrategyHostSorter implements HostSorter {
         }
         Value left = a.rank().get();
         Value right = b.rank().get();
-        if (left instanceof Value.Whole(long x, String _)
-                && right instanceof Value.Whole(long y, String _)) {
+        if (left instanceof Value.Int(long x, String _)
+                && right instanceof Value.Int(long y, String _)) {
             return Long.compare(x, y);
         }
         if (left instanceof Value.Text(String x) && right instanceof Value.Text(String y)) {
@@ -184,7 +184,7 @@ public final class StrategyHostSorter implements HostSorter {
 
     private static double number(Value value) {
         return switch (value) {
-            case Value.Whole(long number, String _) -> number;
+            case Value.Int(long number, String _) -> number;
             case Value.Decimal(double number, String _) -> number;
             default -> 0;
         };

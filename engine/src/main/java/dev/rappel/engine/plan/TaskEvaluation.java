@@ -37,7 +37,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
 
     static List<Value> elements(Value list) {
         return switch (list) {
-            case Value.Items(var items) -> items;
+            case Value.ListValue(var items) -> items;
             case Value.Secret secret ->
                     elements(secret.reveal()).stream().<Value>map(Value.Secret::new).toList();
             default -> List.of(list);
@@ -56,10 +56,10 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
     Optional<CallResolution> skipped() {
         NameBindings names = names();
         return Stream.concat(
-                        IncludeConditionEvaluator.hindrance(play, task, host, learned).stream(),
+                        IncludeConditionEvaluator.firstUnmet(play, task, host, learned).stream(),
                         task.when().stream()
                                 .flatMap(c ->
-                                        ConditionEvaluator.hindrance(List.of(c), names).stream()))
+                                        ConditionEvaluator.firstUnmet(List.of(c), names).stream()))
                 .filter(CallResolution.Skipped.class::isInstance)
                 .findFirst();
     }
@@ -76,14 +76,14 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
     }
 
     /** Returns the value to register, given the results of the iterations. */
-    public Optional<Value.Fields> registered(List<Value.Fields> results) {
+    public Optional<Value.MapValue> registered(List<Value.MapValue> results) {
         return task.loop().isPresent()
                 ? Optional.of(RegisteredResultBuilder.ofLoop(results, items().orElse(List.of())))
                 : results.stream().reduce((_, last) -> last);
     }
 
     /** Stores the registered value, or marks it unknown unless the results are complete. */
-    public void register(LearnedValues values, List<Value.Fields> results, boolean complete) {
+    public void register(LearnedValues values, List<Value.MapValue> results, boolean complete) {
         if (task.register().isEmpty()) {
             return;
         }
@@ -91,7 +91,7 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         if (complete) {
             registered(results).ifPresent(value -> values.put(host.name(), name, value));
         } else {
-            values.later(host.name(), name);
+            values.markUnknown(host.name(), name);
         }
     }
 }

@@ -47,14 +47,14 @@ final class TaskPrefetch implements AutoCloseable {
         fetcher =
                 Thread.ofVirtual()
                         .name("ahead")
-                        .start(() -> look(forks, one -> one.look(play, perHost, calls, access)));
+                        .start(() -> look(forks, one -> one.prefetch(play, perHost, calls, access)));
     }
 
-    private interface Look {
+    private interface HostAction {
         void at(PrefetchedHost host) throws InterruptedException;
     }
 
-    private void look(int forks, Look action) {
+    private void look(int forks, HostAction action) {
         try {
             List<PrefetchedHost> all = List.copyOf(hosts.values());
             var _ =
@@ -73,7 +73,7 @@ final class TaskPrefetch implements AutoCloseable {
     /** Returns a host's prefetched observations, which may be empty. */
     PrefetchedHost at(Host host) {
         PrefetchedHost prefetched = hosts.get(host.name());
-        return prefetched == null ? PrefetchedHost.nothing(host) : prefetched;
+        return prefetched == null ? PrefetchedHost.empty(host) : prefetched;
     }
 
     @Override

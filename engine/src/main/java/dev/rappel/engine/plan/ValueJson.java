@@ -41,7 +41,7 @@ public final class ValueJson {
     public JsonNode write(Value value) {
         return switch (value) {
             case Value.Text(String text) -> text(text);
-            case Value.Whole(long number, String written) ->
+            case Value.Int(long number, String written) ->
                     Long.toString(number).equals(written)
                             ? LongNode.valueOf(number)
                             : tagged("$whole", written).put("number", number);
@@ -56,12 +56,12 @@ public final class ValueJson {
             case FileMode mode -> tagged("$mode", mode.written());
             case Value.Nothing() -> NullNode.instance;
             case Value.Secret _ -> JSON.objectNode().put(SECRET, true);
-            case Value.Items(List<Value> items) -> {
+            case Value.ListValue(List<Value> items) -> {
                 ArrayNode list = JSON.arrayNode();
                 items.forEach(i -> list.add(write(i)));
                 yield list;
             }
-            case Value.Fields fields -> fields(fields);
+            case Value.MapValue fields -> fields(fields);
         };
     }
 
@@ -69,7 +69,7 @@ public final class ValueJson {
         return TextNode.valueOf(secrets.mask(text));
     }
 
-    private ObjectNode fields(Value.Fields fields) {
+    private ObjectNode fields(Value.MapValue fields) {
         ObjectNode object = JSON.objectNode();
         fields.fields().forEach((name, value) -> object.set(secrets.mask(name), write(value)));
         boolean tagged = fields.fields().keySet().stream().anyMatch(n -> n.startsWith("$"));
@@ -88,7 +88,7 @@ public final class ValueJson {
             return new Value.Text(node.textValue());
         }
         if (node.isIntegralNumber()) {
-            return new Value.Whole(node.longValue());
+            return new Value.Int(node.longValue());
         }
         if (node.isBoolean()) {
             return new Value.Bool(node.booleanValue());
@@ -97,7 +97,7 @@ public final class ValueJson {
             return new Value.Nothing();
         }
         if (node.isArray()) {
-            return new Value.Items(
+            return new Value.ListValue(
                     StreamSupport.stream(node.spliterator(), false).map(ValueJson::read).toList());
         }
         if (!node.isObject()) {
@@ -112,7 +112,7 @@ public final class ValueJson {
         return switch (first) {
             case SECRET -> new Value.Secret(new Value.Nothing());
             case FIELDS -> plain(node.get(FIELDS));
-            case "$whole" -> new Value.Whole(node.path("number").longValue(), written);
+            case "$whole" -> new Value.Int(node.path("number").longValue(), written);
             case "$bool" -> new Value.Bool(node.path("truth").booleanValue(), written);
             case "$decimal" -> new Value.Decimal(Double.parseDouble(written), written);
             case "$time" ->
@@ -125,10 +125,10 @@ public final class ValueJson {
         };
     }
 
-    private static Value.Fields plain(JsonNode node) {
+    private static Value.MapValue plain(JsonNode node) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         node.properties().forEach(f -> fields.put(f.getKey(), read(f.getValue())));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
     private static IllegalArgumentException bad(JsonNode node) {

@@ -228,7 +228,7 @@ final class AnsibleArguments {
         if (!(node instanceof YamlNode.Scalar scalar)) {
             return "";
         }
-        return UntypedDecoder.fromNode(scalar) instanceof Value.Bool(boolean truth, _)
+        return UntypedDecoder.fromNode(scalar) instanceof Value.Bool(boolean truth, var _)
                 ? Boolean.toString(truth)
                 : scalar.text();
     }

@@ -523,9 +523,9 @@ final class AnsibleKeywordHints {
     }
 
     /** Whether the entry is {@code any_errors_fatal: true}, which is how every play behaves. */
-    static boolean saysWhatHappensAnyway(YamlNode.Entry entry) {
+    static boolean isRedundant(YamlNode.Entry entry) {
         return entry.key().text().equals("any_errors_fatal")
-                && UntypedDecoder.fromNode(entry.value()) instanceof Value.Bool(boolean truth, _)
+                && UntypedDecoder.fromNode(entry.value()) instanceof Value.Bool(boolean truth, var _)
                 && truth;
     }
 

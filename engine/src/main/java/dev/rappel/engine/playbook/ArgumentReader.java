@@ -103,7 +103,7 @@ final class ArgumentReader {
                     Value text = new Value.Text("{{" + declared.name() + "}}");
                     YamlNode node = TemplatedNodeFactory.of(text, declared.place().get());
                     return inputs.read(node, argument.type())
-                            .map(input -> new TemplatedValue.Offered(declared.name(), input));
+                            .map(input -> new TemplatedValue.Fallback(declared.name(), input));
                 });
     }
 
@@ -214,7 +214,7 @@ final class ArgumentReader {
 
     /** Accepts a single element in place of a list, as Ansible does. */
     private Optional<TemplatedValue> value(YamlNode node, ValueType type) {
-        if (!(TypeInference.open(type) instanceof ValueType.Items)
+        if (!(TypeInference.open(type) instanceof ValueType.ListType)
                 || !(node instanceof YamlNode.Scalar scalar)
                 || DiagnosticPhrases.isNothing(scalar)) {
             return inputs.read(node, type);

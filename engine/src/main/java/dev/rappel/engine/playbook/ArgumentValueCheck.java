@@ -37,7 +37,7 @@ record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValue> give
         }
         DiagnosticCollector found = new DiagnosticCollector();
         if (module.schema()
-                .decode(YamlNodes.of(new Value.Fields(values), place), found)
+                .decode(YamlNodes.of(new Value.MapValue(values), place), found)
                 .isEmpty()) {
             found.sorted().forEach(wrong -> problems.add(atArgument(wrong)));
         }
@@ -53,7 +53,7 @@ record ArgumentValueCheck(ModuleSpec<?> module, Map<String, TemplatedValue> give
                     input instanceof TemplatedValue.Known(Value value, SourceSpan _)
                             ? Optional.of(value)
                             : Optional.empty();
-            case CONDITION -> Optional.of(new Value.Items(List.of(written)));
+            case CONDITION -> Optional.of(new Value.ListValue(List.of(written)));
             case EXPRESSION, FILE, TEMPLATE -> Optional.of(written);
         };
     }

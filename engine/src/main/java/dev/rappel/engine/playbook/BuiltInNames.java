@@ -13,7 +13,7 @@ final class BuiltInNames {
     /** The loop variable. */
     static final String ITEM = "item";
 
-    private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
+    private static final ValueType TEXTS = new ValueType.ListType(ValueType.Simple.TEXT);
 
     private static final List<NameScope.Declared> NAMES =
             List.of(

@@ -74,7 +74,7 @@ final class HostBindings implements NameBindings {
                     definitions.secrets().contains(name)
                             ? new Value.Secret(runtimeValue)
                             : runtimeValue;
-            SecretTexts.tell(value, mask);
+            SecretTexts.maskSecrets(value, mask);
             return new Known(value);
         }
         if (earlier instanceof Unknown) {
@@ -91,7 +91,7 @@ final class HostBindings implements NameBindings {
     private Bound value(InventoryVariable variable) {
         return switch (definitions.value(variable, this)) {
             case EvaluationResult.Known(var value) -> {
-                definitions.tell(variable, value, mask);
+                definitions.registerSecrets(variable, value, mask);
                 yield new Known(value);
             }
             case EvaluationResult.Unknown _, EvaluationResult.Failed _ -> new Unknown();

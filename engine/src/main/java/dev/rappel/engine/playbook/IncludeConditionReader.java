@@ -37,7 +37,7 @@ final class IncludeConditionReader {
         for (int i = 0; i < ancestors.size(); i++) {
             ancestors.get(i).entry("when").ifPresent(e -> when.add(e.value()));
             id.append(' ').append(DiagnosticPhrases.begin(ancestors.get(i)).at());
-            if (IncludeResolver.isAskedOnce(ancestors.get(i)) && !when.isEmpty()) {
+            if (IncludeResolver.isEvaluatedOnce(ancestors.get(i)) && !when.isEmpty()) {
                 String name = id.toString();
                 if (!known.containsKey(name)) {
                     known.put(
@@ -63,7 +63,7 @@ final class IncludeConditionReader {
         when.forEach(w -> inputs.conditions(w).ifPresent(conditions::addAll));
         List<Expression> guards = new ArrayList<>();
         outer.forEach(i -> guards.addAll(i.when()));
-        conditions.forEach(c -> nameUses.ask(c, number, guards, local.layers()));
+        conditions.forEach(c -> nameUses.addCondition(c, number, guards, local.layers()));
         return new ConditionalInclude(id, conditions, local.layers());
     }
 }

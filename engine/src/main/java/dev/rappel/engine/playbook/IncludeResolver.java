@@ -13,10 +13,10 @@ import java.util.Optional;
 /** Loads a playbook and expands its imports and includes. */
 final class IncludeResolver {
     /** The maximum nesting depth of includes. */
-    static final int DEEPEST = 20;
+    static final int MAX_DEPTH = 20;
 
     /** The maximum number of tasks after expansion, which nested includes can multiply. */
-    static final int MOST_TASKS = 20_000;
+    static final int MAX_TASKS = 20_000;
 
     private static final String INCLUDE = "include_tasks";
     private static final List<String> INCLUDES = List.of(INCLUDE, "import_tasks");
@@ -91,7 +91,7 @@ final class IncludeResolver {
                 plays.add(
                         new PlayDraft(
                                 play,
-                                trail.file().folder(),
+                                trail.file().directory(),
                                 trail.elements(),
                                 tasks(play.entry("tasks"), trail),
                                 tasks(guard(play), trail)));
@@ -155,13 +155,13 @@ final class IncludeResolver {
             if (include.isPresent()) {
                 enter(include.get(), task, trail)
                         .ifPresent(next -> included(include.get(), next, tasks));
-            } else if (++taskCount <= MOST_TASKS) {
-                tasks.add(new TaskDraft(task, trail.file().folder(), trail.elements()));
-            } else if (taskCount == MOST_TASKS + 1) {
+            } else if (++taskCount <= MAX_TASKS) {
+                tasks.add(new TaskDraft(task, trail.file().directory(), trail.elements()));
+            } else if (taskCount == MAX_TASKS + 1) {
                 problems.add(
                         Diagnostic.error(
                                         PlaybookErrorCode.TOO_DEEP,
-                                        "there are more than " + MOST_TASKS + " tasks",
+                                        "there are more than " + MAX_TASKS + " tasks",
                                         begin(task))
                                 .note("the tasks of a file count each time it is included"));
             }
@@ -176,7 +176,7 @@ final class IncludeResolver {
         if (task.entry("block").isEmpty()) {
             return false;
         }
-        tasks.add(new TaskDraft(task, trail.file().folder(), trail.elements()));
+        tasks.add(new TaskDraft(task, trail.file().directory(), trail.elements()));
         List<YamlNode.Mapping> longer = new ArrayList<>(trail.elements());
         longer.add(task);
         Trail inside = new Trail(trail.file(), longer, trail.steps());
@@ -227,7 +227,7 @@ final class IncludeResolver {
      * Whether the element is an {@code include_tasks}, whose keywords apply to the file as a whole
      * rather than to each task.
      */
-    static boolean isAskedOnce(YamlNode.Mapping element) {
+    static boolean isEvaluatedOnce(YamlNode.Mapping element) {
         return include(element).filter(e -> plain(e.key().text()).equals(INCLUDE)).isPresent();
     }
 
@@ -286,7 +286,7 @@ final class IncludeResolver {
             return Optional.empty();
         }
         Optional<PlaybookFileLoader.Opened> next =
-                files.open(path.text(), trail.file().folder(), path.span(), problems);
+                files.open(path.text(), trail.file().directory(), path.span(), problems);
         if (next.isEmpty()) {
             return Optional.empty();
         }
@@ -294,11 +294,11 @@ final class IncludeResolver {
             problems.add(cycle(next.get(), path.span(), trail));
             return Optional.empty();
         }
-        if (trail.steps().size() >= DEEPEST) {
+        if (trail.steps().size() >= MAX_DEPTH) {
             problems.add(
                     Diagnostic.error(
                             PlaybookErrorCode.TOO_DEEP,
-                            "files are included more than " + DEEPEST + " levels deep",
+                            "files are included more than " + MAX_DEPTH + " levels deep",
                             path.span()));
             return Optional.empty();
         }

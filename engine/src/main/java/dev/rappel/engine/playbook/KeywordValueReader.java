@@ -89,9 +89,9 @@ final class KeywordValueReader {
                 .map(v -> v instanceof Value.Bool bool && bool.truth());
     }
 
-    OptionalInt whole(YamlNode node, int min, int max) {
-        Optional<Value> value = decode(node, ValueType.Simple.WHOLE);
-        if (value.isEmpty() || !(value.get() instanceof Value.Whole number)) {
+    OptionalInt integer(YamlNode node, int min, int max) {
+        Optional<Value> value = decode(node, ValueType.Simple.INT);
+        if (value.isEmpty() || !(value.get() instanceof Value.Int number)) {
             return OptionalInt.empty();
         }
         if (number.number() < min || number.number() > max) {

@@ -174,7 +174,7 @@ final class NameUseCheck {
         return use.guards().stream()
                 .map(g -> g.evaluate(bindings))
                 .anyMatch(o ->
-                        o instanceof EvaluationResult.Known(Value.Bool(boolean truth, _))
+                        o instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _))
                                 && !truth);
     }
 

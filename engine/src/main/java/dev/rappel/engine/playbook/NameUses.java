@@ -64,7 +64,7 @@ final class NameUses {
      *
      * @param guards the preceding conditions; this one is appended
      */
-    void ask(
+    void addCondition(
             Expression condition,
             int task,
             List<Expression> guards,
@@ -75,7 +75,7 @@ final class NameUses {
 
     /** Records the references of each template in a value. */
     void use(TemplatedValue input, From from) {
-        boolean needed = !(input instanceof TemplatedValue.Offered);
+        boolean needed = !(input instanceof TemplatedValue.Fallback);
         TemplatedValueEvaluator.each(
                 input, leaf -> use(TemplatedValueEvaluator.names(leaf), leaf.span(), from, needed));
         TemplatedValueEvaluator.each(

@@ -26,7 +26,7 @@ import java.util.Set;
 
 /** Reads the plays of a playbook in order. */
 final class PlayReader {
-    static final List<String> WORDS =
+    static final List<String> KEYWORDS =
             List.of(
                     "name",
                     "hosts",
@@ -79,7 +79,7 @@ final class PlayReader {
         YamlNode.Mapping node = written.node();
         words(node);
         PlayDraft draft = withFacts(written);
-        Optional<Inventory> inventory = request.inventory().map(i -> beside(i, draft.folder()));
+        Optional<Inventory> inventory = request.inventory().map(i -> beside(i, draft.directory()));
         List<YamlNode.Scalar> secretNames =
                 node.entry("secrets").map(e -> withoutVariables.names(e.value())).orElse(List.of());
         Set<String> secrets = new LinkedHashSet<>();
@@ -216,10 +216,10 @@ final class PlayReader {
         tasks.add(
                 new TaskDraft(
                         AnsibleKeywordHints.gatherFacts(gather.get().key().span()),
-                        draft.folder(),
+                        draft.directory(),
                         List.of()));
         tasks.addAll(draft.tasks());
-        return new PlayDraft(draft.node(), draft.folder(), draft.imports(), tasks, draft.guard());
+        return new PlayDraft(draft.node(), draft.directory(), draft.imports(), tasks, draft.guard());
     }
 
     /** Rejects retries: waiting would make the guard's result stale. */
@@ -248,7 +248,7 @@ final class PlayReader {
     private void words(YamlNode.Mapping play) {
         for (YamlNode.Entry entry : play.entries()) {
             String word = entry.key().text();
-            if (WORDS.contains(word) || AnsibleKeywordHints.saysWhatHappensAnyway(entry)) {
+            if (KEYWORDS.contains(word) || AnsibleKeywordHints.isRedundant(entry)) {
                 continue;
             }
             Optional<String> instead = AnsibleKeywordHints.insteadOfPlayWord(word);
@@ -257,14 +257,14 @@ final class PlayReader {
                         PlaybookErrorCode.ANSIBLE_PLAY_WORD, "plays", entry.key(), instead.get());
             } else {
                 withoutVariables.unknown(
-                        PlaybookErrorCode.UNKNOWN_PLAY_WORD, "a play", entry.key(), WORDS);
+                        PlaybookErrorCode.UNKNOWN_PLAY_WORD, "a play", entry.key(), KEYWORDS);
             }
         }
     }
 
     private PlayVariablesReader variables(PlayDraft draft, Set<String> secrets) {
         PlayVariablesReader reader = new PlayVariablesReader(secrets, problems);
-        String folder = draft.folder().toAbsolutePath().normalize().toString();
+        String folder = draft.directory().toAbsolutePath().normalize().toString();
         InventoryVariable dir =
                 new InventoryVariable(
                         "playbook_dir",
@@ -292,7 +292,7 @@ final class PlayReader {
                     YamlNode value = e.value();
                     List<YamlNode> paths =
                             value instanceof YamlNode.Sequence list ? list.items() : List.of(value);
-                    paths.forEach(p -> reader.file(p, draft.folder(), request.extraLayer()));
+                    paths.forEach(p -> reader.file(p, draft.directory(), request.extraLayer()));
                 });
         return reader;
     }

@@ -11,13 +11,13 @@ final class PlaybookDraft {
     /**
      * An unvalidated play.
      *
-     * @param folder the directory of its file, against which relative paths are resolved
+     * @param directory the directory of its file, against which relative paths are resolved
      * @param imports the enclosing {@code import_playbook} elements, outermost first
      * @param guard the tasks under {@code strategy.guard}
      */
     record PlayDraft(
             YamlNode.Mapping node,
-            Path folder,
+            Path directory,
             List<YamlNode.Mapping> imports,
             List<TaskDraft> tasks,
             List<TaskDraft> guard) {
@@ -33,7 +33,7 @@ final class PlaybookDraft {
      *
      * @param includes the enclosing {@code include_tasks} elements, outermost first
      */
-    record TaskDraft(YamlNode.Mapping node, Path folder, List<YamlNode.Mapping> includes) {
+    record TaskDraft(YamlNode.Mapping node, Path directory, List<YamlNode.Mapping> includes) {
         TaskDraft {
             includes = List.copyOf(includes);
         }

@@ -28,14 +28,14 @@ final class PlaybookFileLoader {
      *
      * @param name the name shown in messages
      * @param real the canonical path, which identifies the file
-     * @param folder the directory against which its relative paths are resolved
+     * @param directory the directory against which its relative paths are resolved
      * @param root the content; empty if reading failed, which has been reported
      */
-    record Opened(String name, Path real, Path folder, Optional<YamlNode> root) {}
+    record Opened(String name, Path real, Path directory, Optional<YamlNode> root) {}
 
     /** Opens the file given on the command line. */
     Opened first(SourceText source, Path file, DiagnosticCollector problems) {
-        Opened result = new Opened(source.name(), real(file), folder(file), read(source, problems));
+        Opened result = new Opened(source.name(), real(file), directory(file), read(source, problems));
         opened.put(result.real(), result);
         return result;
     }
@@ -59,7 +59,7 @@ final class PlaybookFileLoader {
                     new SourceTextReader()
                             .read(file.get(), problems)
                             .flatMap(source -> read(source, problems));
-            known = new Opened(file.get().toString(), real, folder(file.get()), root);
+            known = new Opened(file.get().toString(), real, directory(file.get()), root);
             opened.put(real, known);
         }
         return Optional.of(known);
@@ -112,7 +112,7 @@ final class PlaybookFileLoader {
     }
 
     private static List<String> siblings(Path file) {
-        Path folder = folder(file);
+        Path folder = directory(file);
         try (var entries = Files.list(folder)) {
             return entries.limit(10_000)
                     .map(p -> String.valueOf(p.getFileName()))
@@ -123,7 +123,7 @@ final class PlaybookFileLoader {
         }
     }
 
-    private static Path folder(Path file) {
+    private static Path directory(Path file) {
         Path parent = file.getParent();
         return parent == null ? Path.of("") : parent;
     }

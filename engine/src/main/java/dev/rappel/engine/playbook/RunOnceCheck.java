@@ -66,7 +66,7 @@ final class RunOnceCheck {
         Answer all = Answer.YES;
         for (Expression condition : task.conditions()) {
             EvaluationResult outcome = condition.evaluate(bindings);
-            if (outcome instanceof EvaluationResult.Known(Value.Bool(boolean truth, _)) && !truth) {
+            if (outcome instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)) && !truth) {
                 return Answer.NO;
             } else if (!(outcome instanceof EvaluationResult.Known)) {
                 all = Answer.LATER;
@@ -151,7 +151,7 @@ final class RunOnceCheck {
                                     o
                                                     instanceof
                                                     EvaluationResult.Known(
-                                                            Value.Bool(boolean truth, _))
+                                                            Value.Bool(boolean truth, var _))
                                             && !truth);
                 });
     }

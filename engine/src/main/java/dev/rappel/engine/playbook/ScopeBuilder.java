@@ -103,7 +103,7 @@ final class ScopeBuilder {
         ValueType known =
                 TypeInference.open(types.getOrDefault(variable.name(), ValueType.Simple.ANY));
         boolean fits =
-                known == ValueType.Simple.WHOLE
+                known == ValueType.Simple.INT
                         || known == ValueType.Simple.DECIMAL
                         || known == ValueType.Simple.BOOL;
         if (!fits || !(variable.value() instanceof Value.Text(String text))) {

@@ -102,7 +102,7 @@ final class StrategyReader {
                 case "order" -> order = expression(value, ValueType.Simple.ANY);
                 case "last" -> last = expression(value, ValueType.Simple.BOOL);
                 case "partition" -> partition = partition(value);
-                case "parallel" -> parallel = words.whole(value, 1, MAX_COUNT).orElse(1);
+                case "parallel" -> parallel = words.integer(value, 1, MAX_COUNT).orElse(1);
                 case "soak" -> soak = words.duration(value).orElse(Duration.ZERO);
                 case "confirm" -> confirm = words.flag(value).orElse(false);
                 case "guard" -> {
@@ -175,7 +175,7 @@ final class StrategyReader {
             }
             return Optional.of(new Batch.Percent(percent));
         }
-        var count = words.whole(node, 1, MAX_COUNT);
+        var count = words.integer(node, 1, MAX_COUNT);
         return count.isPresent()
                 ? Optional.of(new Batch.Count(count.getAsInt()))
                 : Optional.empty();
@@ -186,8 +186,8 @@ final class StrategyReader {
      * fall into one partition and go down together.
      */
     private static boolean isPartitionKey(ValueType type) {
-        return !(TypeInference.open(type) instanceof ValueType.Fields
-                || TypeInference.open(type) instanceof ValueType.Items
+        return !(TypeInference.open(type) instanceof ValueType.MapType
+                || TypeInference.open(type) instanceof ValueType.ListType
                 || TypeInference.open(type) instanceof ValueType.Table);
     }
 

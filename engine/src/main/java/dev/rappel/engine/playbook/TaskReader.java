@@ -74,7 +74,7 @@ final class TaskReader {
     }
 
     /** The settings that a task inherits from its includes and play. */
-    private record Around(BecomeSettings become, Set<String> tags, List<YamlNode> when) {}
+    private record Inherited(BecomeSettings become, Set<String> tags, List<YamlNode> when) {}
 
     /**
      * Reads a task and reports all its problems.
@@ -129,7 +129,7 @@ final class TaskReader {
     }
 
     private record Parts(
-            Around around,
+            Inherited around,
             List<VariableLayers.Layer> layers,
             Optional<TemplatedValue> loop,
             List<ConditionalInclude> includes,
@@ -143,7 +143,7 @@ final class TaskReader {
     private Parts parts(
             TaskDraft draft, Given given, BecomeSettings play, Set<String> playTags, int number) {
         YamlNode.Mapping node = draft.node();
-        Around around = around(draft, play, playTags);
+        Inherited around = around(draft, play, playTags);
         becomeUserAlone(draft, play);
         List<YamlNode.Mapping> ancestors = new ArrayList<>(draft.includes());
         ancestors.add(node);
@@ -163,13 +163,13 @@ final class TaskReader {
         around.when().forEach(w -> inputs.conditions(w).ifPresent(when::addAll));
         List<Expression> guards = new ArrayList<>();
         conditionalIncludes.forEach(i -> guards.addAll(i.when()));
-        when.forEach(condition -> nameUses.ask(condition, number, guards, layers));
+        when.forEach(condition -> nameUses.addCondition(condition, number, guards, layers));
         NameUses.From from = new NameUses.From(number, guards, layers);
         loop.ifPresent(l -> nameUses.use(l, from));
         SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>();
         for (Named module : given.modules()) {
             arguments.putAll(
-                    new ArgumentReader(module.spec(), inner, draft.folder(), problems)
+                    new ArgumentReader(module.spec(), inner, draft.directory(), problems)
                             .read(module.entry(), given.beside()));
         }
         arguments.values().forEach(i -> nameUses.use(i, from));
@@ -248,7 +248,7 @@ final class TaskReader {
                                         .help("add `become: true`")));
     }
 
-    private Around around(TaskDraft draft, BecomeSettings play, Set<String> playTags) {
+    private Inherited around(TaskDraft draft, BecomeSettings play, Set<String> playTags) {
         BecomeSettings become = play;
         Set<String> tags = new LinkedHashSet<>(playTags);
         List<YamlNode> when = new ArrayList<>();
@@ -258,12 +258,12 @@ final class TaskReader {
             become = become(node, playScope, words, problems).within(become);
             node.entry("tags").ifPresent(e -> tags.addAll(words.tags(e.value())));
             node.entry("when").ifPresent(e -> when.add(e.value()));
-            if (IncludeResolver.isAskedOnce(node)) {
+            if (IncludeResolver.isEvaluatedOnce(node)) {
                 when.clear();
             }
         }
         when.addAll(0, importConditions);
-        return new Around(become, tags, when);
+        return new Inherited(become, tags, when);
     }
 
     /** Reads {@code become} and {@code become_user} of a play or task. */
@@ -296,7 +296,7 @@ final class TaskReader {
         for (YamlNode.Entry entry : task.entries()) {
             String word = Modules.plainName(entry.key().text());
             if (TaskKeywords.ALL.contains(word)
-                    || AnsibleKeywordHints.saysWhatHappensAnyway(entry)) {
+                    || AnsibleKeywordHints.isRedundant(entry)) {
                 continue;
             }
             Optional<ModuleSpec<?>> module = modules.find(word);
@@ -388,7 +388,7 @@ final class TaskReader {
             return Optional.empty();
         }
         return new TemplatedValueReader(scope, problems)
-                .read(node, new ValueType.Items(ValueType.Simple.ANY));
+                .read(node, new ValueType.ListType(ValueType.Simple.ANY));
     }
 
     private ValueType element(TemplatedValue loop) {
@@ -426,7 +426,7 @@ final class TaskReader {
         Optional<YamlNode.Entry> delay = task.entry("delay");
         int tries =
                 retries.map(e ->
-                                words.whole(e.value(), 0, MAX_RETRIES)
+                                words.integer(e.value(), 0, MAX_RETRIES)
                                         .orElse(RetrySettings.RETRIES))
                         .orElse(RetrySettings.RETRIES);
         Duration pause =

@@ -58,7 +58,7 @@ final class TaskVariablesReader {
                 List.of(VariableOrigin.Kind.TASK, VariableOrigin.Kind.INCLUDE)) {
             ancestors.stream()
                     .filter(n ->
-                            IncludeResolver.isAskedOnce(n) == (kind == VariableOrigin.Kind.INCLUDE))
+                            IncludeResolver.isEvaluatedOnce(n) == (kind == VariableOrigin.Kind.INCLUDE))
                     .flatMap(n -> n.entry("vars").stream())
                     .forEach(e -> layer(e.value(), kind, number, found));
         }

@@ -34,7 +34,7 @@ public sealed interface TemplatedValue {
      * The value of an argument's fallback variable. On hosts where the variable is undefined, the
      * argument's default applies.
      */
-    record Offered(String variable, TemplatedValue value) implements TemplatedValue {
+    record Fallback(String variable, TemplatedValue value) implements TemplatedValue {
         @Override
         public SourceSpan span() {
             return value.span();

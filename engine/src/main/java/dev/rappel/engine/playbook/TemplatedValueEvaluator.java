@@ -27,7 +27,7 @@ public final class TemplatedValueEvaluator {
             case TemplatedValue.Known known -> new EvaluationResult.Known(known.value());
             case TemplatedValue.Filled filled -> decode(filled.template().render(bindings), filled);
             case TemplatedValue.Computed computed -> computed.expression().evaluate(bindings);
-            case TemplatedValue.Offered offered -> evaluate(offered.value(), bindings);
+            case TemplatedValue.Fallback offered -> evaluate(offered.value(), bindings);
             case TemplatedValue.Items items -> items(items, bindings);
             case TemplatedValue.Fields fields -> fields(fields, bindings);
             case TemplatedValue.LocalFile file ->
@@ -49,7 +49,7 @@ public final class TemplatedValueEvaluator {
             }
         }
         return unknown.isEmpty()
-                ? new EvaluationResult.Known(new Value.Items(values))
+                ? new EvaluationResult.Known(new Value.ListValue(values))
                 : new EvaluationResult.Unknown(unknown);
     }
 
@@ -66,7 +66,7 @@ public final class TemplatedValueEvaluator {
             }
         }
         return unknown.isEmpty()
-                ? new EvaluationResult.Known(new Value.Fields(values))
+                ? new EvaluationResult.Known(new Value.MapValue(values))
                 : new EvaluationResult.Unknown(unknown);
     }
 
@@ -95,14 +95,14 @@ public final class TemplatedValueEvaluator {
      * {@code loop}, whose elements are untyped.
      */
     private static boolean takesOneElement(ValueType wanted) {
-        return TypeInference.open(wanted) instanceof ValueType.Items(ValueType element)
+        return TypeInference.open(wanted) instanceof ValueType.ListType(ValueType element)
                 && element != ValueType.Simple.ANY;
     }
 
     /** Visits every template and expression in an input. */
     static void each(TemplatedValue input, Consumer<TemplatedValue> leaf) {
         switch (input) {
-            case TemplatedValue.Offered offered -> each(offered.value(), leaf);
+            case TemplatedValue.Fallback offered -> each(offered.value(), leaf);
             case TemplatedValue.Items items -> items.items().forEach(i -> each(i, leaf));
             case TemplatedValue.Fields fields ->
                     fields.fields().values().forEach(i -> each(i, leaf));

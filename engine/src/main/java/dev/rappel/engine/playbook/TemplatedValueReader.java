@@ -111,7 +111,7 @@ final class TemplatedValueReader {
 
     private Optional<TemplatedValue> items(YamlNode.Sequence list, ValueType wanted) {
         if (wanted != ValueType.Simple.ANY
-                && !(TypeInference.open(wanted) instanceof ValueType.Items)) {
+                && !(TypeInference.open(wanted) instanceof ValueType.ListType)) {
             // Let the decoder report the type mismatch.
             return NodeDecoder.decode(list, wanted, problems)
                     .map(v -> new TemplatedValue.Known(v, list.span()));
@@ -131,7 +131,7 @@ final class TemplatedValueReader {
         ValueType open = TypeInference.open(wanted);
         if (open != ValueType.Simple.ANY
                 && !(open instanceof ValueType.Table)
-                && !(open instanceof ValueType.Fields)) {
+                && !(open instanceof ValueType.MapType)) {
             return NodeDecoder.decode(mapping, wanted, problems)
                     .map(v -> new TemplatedValue.Known(v, mapping.span()));
         }
@@ -151,7 +151,7 @@ final class TemplatedValueReader {
             ValueType type =
                     switch (open) {
                         case ValueType.Table table -> table.of();
-                        case ValueType.Fields known ->
+                        case ValueType.MapType known ->
                                 known.fields().getOrDefault(key, ValueType.Simple.ANY);
                         default -> ValueType.Simple.ANY;
                     };

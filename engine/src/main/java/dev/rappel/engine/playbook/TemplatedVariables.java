@@ -52,8 +52,8 @@ final class TemplatedVariables {
         return switch (value) {
             case Value.Text text -> !text.text().contains("{{");
             case Value.Scalar _, Value.Nothing _ -> true;
-            case Value.Items items -> items.items().stream().allMatch(TemplatedVariables::isPlain);
-            case Value.Fields fields ->
+            case Value.ListValue items -> items.items().stream().allMatch(TemplatedVariables::isPlain);
+            case Value.MapValue fields ->
                     fields.fields().values().stream().allMatch(TemplatedVariables::isPlain);
             case Value.Secret secret -> isPlain(secret.reveal());
         };
@@ -114,11 +114,11 @@ final class TemplatedVariables {
      *
      * @param value the variable's value on a host
      */
-    void tell(InventoryVariable variable, Value value, Consumer<String> mask) {
+    void registerSecrets(InventoryVariable variable, Value value, Consumer<String> mask) {
         if (isSecret(variable)) {
-            SecretTexts.tellAll(value, mask);
+            SecretTexts.maskAll(value, mask);
         } else if (SecretTexts.isIn(variable.value())) {
-            SecretTexts.tell(value, mask);
+            SecretTexts.maskSecrets(value, mask);
         }
     }
 

@@ -310,7 +310,7 @@ public final class EventText {
     }
 
     private String host(String host) {
-        return OutputSanitizer.pad(style.cut(plain(host), MAX_HOST_WIDTH), hostWidth);
+        return OutputSanitizer.pad(style.truncate(plain(host), MAX_HOST_WIDTH), hostWidth);
     }
 
     private String names(List<String> hosts) {

@@ -105,14 +105,14 @@ public final class HtmlReport {
         return new Page(
                 title(),
                 run.name(),
-                run.plan().asked().words(),
+                run.plan().asked().quotedArguments(),
                 DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT)
                         .format(run.began().atZone(zone)),
                 OutputSanitizer.time(run.took()),
                 run.start().by(),
-                run.state() instanceof RecordedRun.State.AtWork
+                run.state() instanceof RecordedRun.State.Running
                         ? "Still running."
-                        : failure.map(f -> RunSummaryText.word(f.kind())).orElse("Done."),
+                        : failure.map(f -> RunSummaryText.verdict(f.kind())).orElse("Done."),
                 run.isDone() ? "good" : "bad",
                 failure.map(HtmlReport::panel).stream().toList(),
                 run.hosts().stream().map(host -> host(host, rows)).toList(),
@@ -158,7 +158,7 @@ public final class HtmlReport {
         boolean ok = host.standing() == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
         return new HostRow(
                 host.host(),
-                RunSummaryText.words(host.standing()),
+                RunSummaryText.statusLabel(host.standing()),
                 ok ? "" : "bad",
                 RunSummaryText.counts(host.changed(), host.same(), host.skipped()),
                 Optional.ofNullable(rows.get(host.host())).stream().toList());

@@ -10,13 +10,13 @@ import java.util.Locale;
  * Prepares text for output by masking secrets and replacing control codes and characters that
  * cannot be displayed.
  *
- * @param look the capabilities of the output device
+ * @param terminal the capabilities of the output device
  * @param secrets the secrets to mask
  */
-public record OutputSanitizer(TerminalCapabilities look, KnownSecrets secrets) {
+public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secrets) {
     /** Sanitizes untrusted text, preserving line breaks. */
     public String text(String text) {
-        return look.safe(plain(secrets.mask(text)));
+        return terminal.safe(plain(secrets.mask(text)));
     }
 
     /** Sanitizes untrusted text and joins it into one line. */
@@ -26,12 +26,12 @@ public record OutputSanitizer(TerminalCapabilities look, KnownSecrets secrets) {
 
     /** Sanitizes untrusted text and colours it. */
     public String paint(TerminalCapabilities.Ink ink, String text) {
-        return look.paint(ink, text(text));
+        return terminal.paint(ink, text(text));
     }
 
     /** Replaces Rappel's own symbols with ASCII if the output cannot encode them. */
     private String plain(String text) {
-        if (text.chars().allMatch(c -> c < 0x80) || look.canEncode("→…✓✗▸•")) {
+        if (text.chars().allMatch(c -> c < 0x80) || terminal.canEncode("→…✓✗▸•")) {
             return text;
         }
         return text.replace("→", "->")
@@ -56,11 +56,11 @@ public record OutputSanitizer(TerminalCapabilities look, KnownSecrets secrets) {
     }
 
     /** Truncates text to a width, ending it with an ellipsis. */
-    String cut(String text, int width) {
+    String truncate(String text, int width) {
         if (TerminalCapabilities.cells(text) <= width) {
             return text;
         }
-        String end = look.ellipsis();
+        String end = terminal.ellipsis();
         StringBuilder cut = new StringBuilder();
         int remaining = width - end.length();
         for (int c : text.codePoints().toArray()) {

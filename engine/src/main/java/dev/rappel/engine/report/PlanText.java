@@ -170,7 +170,7 @@ public final class PlanText {
                 sameAs = body;
             } else {
                 blocks.add(
-                        PlannedOutcomeText.beside(
+                        PlannedOutcomeText.withPrefix(
                                 "  " + style.paint(Ink.BOLD, cutPad(host, hostWidth)) + "  ",
                                 body));
             }
@@ -207,7 +207,7 @@ public final class PlanText {
         for (TaskPlan task : play.tasks()) {
             List<String> lines =
                     task.on(host).map(o -> outcomeText.lines(o.turns())).orElse(List.of());
-            body.addAll(PlannedOutcomeText.beside(cutPad(task.title(), titleWidth) + "  ", lines));
+            body.addAll(PlannedOutcomeText.withPrefix(cutPad(task.title(), titleWidth) + "  ", lines));
         }
         return body;
     }
@@ -227,7 +227,7 @@ public final class PlanText {
             for (var group : groupByLines(play, task).entrySet()) {
                 String hosts = OutputSanitizer.pad(style.line(group.getKey()), hostWidth);
                 blocks.add(
-                        PlannedOutcomeText.beside(
+                        PlannedOutcomeText.withPrefix(
                                 "  " + title + "  " + hosts + "  ", group.getValue()));
                 title = " ".repeat(titleWidth);
             }
@@ -268,7 +268,7 @@ public final class PlanText {
     }
 
     private String cutPad(String text, int width) {
-        return OutputSanitizer.pad(style.cut(style.line(text), width), width);
+        return OutputSanitizer.pad(style.truncate(style.line(text), width), width);
     }
 
     private static int hosts(Plan plan) {

@@ -31,7 +31,7 @@ final class PlannedOutcomeText {
     private List<String> lines(PlannedOutcome outcome) {
         return switch (outcome) {
             case PlannedOutcome.Same(Optional<String> message) when message.isPresent() ->
-                    beside(style.paint(Ink.UNKNOWN, "·") + " ", lines(message.get()));
+                    withPrefix(style.paint(Ink.UNKNOWN, "·") + " ", lines(message.get()));
             case PlannedOutcome.Same _ ->
                     verbose ? List.of("  " + style.paint(Ink.FAINT, "unchanged")) : List.of();
             case PlannedOutcome.Skipped(String because) ->
@@ -71,7 +71,7 @@ final class PlannedOutcomeText {
         List<String> lines = new ArrayList<>();
         for (Act act : acts.acts()) {
             lines.addAll(
-                    beside(
+                    withPrefix(
                             symbol(act.kind()) + " " + style.line(act.subject()) + "  ",
                             lines(act.description())));
             act.difference().ifPresent(d -> lines.addAll(difference(d)));
@@ -148,7 +148,7 @@ final class PlannedOutcomeText {
     }
 
     /** Prefixes the first line of a block and indents the others to match. */
-    static List<String> beside(String prefix, List<String> block) {
+    static List<String> withPrefix(String prefix, List<String> block) {
         List<String> lines = new ArrayList<>();
         String lead = prefix;
         for (String line : block) {

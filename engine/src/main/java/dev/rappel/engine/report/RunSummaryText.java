@@ -16,9 +16,9 @@ public final class RunSummaryText {
     private static final int MAX_UNGROUPED_HOSTS = 12;
 
     /** A result that several hosts can share. */
-    private record Alike(HostStatus standing, int changed, int same, int skipped) {}
+    private record HostResult(HostStatus standing, int changed, int same, int skipped) {}
 
-    private record Line(Alike alike, List<String> hosts) {}
+    private record Line(HostResult alike, List<String> hosts) {}
 
     private final OutputSanitizer style;
     private final Set<String> reported;
@@ -73,7 +73,7 @@ public final class RunSummaryText {
         for (Line line : shown) {
             String names =
                     OutputSanitizer.pad(style.line(HostNameRanges.brief(line.hosts())), width);
-            Alike alike = line.alike();
+            HostResult alike = line.alike();
             lines.add(" " + mark(alike.standing()) + " " + names + "  " + what(alike));
         }
         return lines;
@@ -85,7 +85,7 @@ public final class RunSummaryText {
     private static List<Line> inLines(List<HostSummary> hosts) {
         List<Line> lines = new ArrayList<>();
         for (HostSummary host : hosts) {
-            Alike alike = new Alike(host.standing(), host.changed(), host.same(), host.skipped());
+            HostResult alike = new HostResult(host.standing(), host.changed(), host.same(), host.skipped());
             if (hosts.size() <= MAX_UNGROUPED_HOSTS
                     || lines.isEmpty()
                     || !lines.getLast().alike().equals(alike)) {
@@ -96,9 +96,9 @@ public final class RunSummaryText {
         return lines;
     }
 
-    private String what(Alike alike) {
+    private String what(HostResult alike) {
         String counts = counts(alike.changed(), alike.same(), alike.skipped());
-        return style.text(words(alike.standing()) + (counts.isEmpty() ? "" : "   " + counts));
+        return style.text(statusLabel(alike.standing()) + (counts.isEmpty() ? "" : "   " + counts));
     }
 
     /** Formats task counts like {@code 3 changed, 4 unchanged}; empty if no task ran. */
@@ -116,7 +116,7 @@ public final class RunSummaryText {
         }
     }
 
-    static String words(HostStatus standing) {
+    static String statusLabel(HostStatus standing) {
         return switch (standing) {
             case DONE -> "done";
             case UNTOUCHED -> "untouched";
@@ -149,11 +149,11 @@ public final class RunSummaryText {
             return style.paint(Ink.ADDED, "Done.") + " " + numbers + ".";
         }
         boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
-        String word = stuck ? "Manual action needed." : word(ended.failure().get().kind());
+        String word = stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
         return style.paint(Ink.ERROR, word) + " " + numbers + ".";
     }
 
-    static String word(Failure.Kind kind) {
+    static String verdict(Failure.Kind kind) {
         return switch (kind) {
             case STUCK -> "Manual action needed.";
             case REFUSED, STALE, LOCKED, USAGE, INVALID -> "Refused.";

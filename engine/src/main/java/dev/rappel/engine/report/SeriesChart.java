@@ -108,7 +108,7 @@ record SeriesChart(TimeAxis timeline) {
 
     private static double number(Value value) {
         return switch (value) {
-            case Value.Whole(long number, String _) -> number;
+            case Value.Int(long number, String _) -> number;
             case Value.Decimal(double number, String _) -> number;
             default -> 0;
         };

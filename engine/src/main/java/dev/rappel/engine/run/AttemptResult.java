@@ -12,18 +12,18 @@ sealed interface AttemptResult {
      * @param facts the facts and variables that the attempt set
      * @param begun the change that the attempt made; empty if there was nothing to do
      */
-    record Well(
-            Value.Fields result,
+    record Succeeded(
+            Value.MapValue result,
             boolean changed,
-            Value.Fields facts,
+            Value.MapValue facts,
             Optional<Module.Message> message,
             Optional<StartedChange> begun)
             implements AttemptResult {}
 
     /**
-     * @param again whether a retry may succeed; never true after a guard's denial
+     * @param retryable whether a retry may succeed; never true after a guard's denial
      */
-    record Failed(Failure failure, boolean again) implements AttemptResult {}
+    record Failed(Failure failure, boolean retryable) implements AttemptResult {}
 
     /** Nothing was done: the change interrupts a cluster member, so the host was queued. */
     record Deferred() implements AttemptResult {}

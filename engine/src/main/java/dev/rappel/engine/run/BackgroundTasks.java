@@ -49,7 +49,7 @@ final class BackgroundTasks {
 
     private synchronized void sample() {
         running.forEach((name, task) -> {
-            Value.Fields metrics = task.sample();
+            Value.MapValue metrics = task.sample();
             if (!metrics.fields().isEmpty()) {
                 listener.accept(new Event.Sampled(time.now(), name, metrics));
             }

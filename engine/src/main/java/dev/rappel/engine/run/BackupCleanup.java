@@ -21,36 +21,36 @@ final class BackupCleanup {
         this.context = context;
     }
 
-    void tidy(List<String> hosts) throws InterruptedException {
+    void removeBackups(List<String> hosts) throws InterruptedException {
         Set<String> excluded =
                 Stream.of(Event.HostStatus.STUCK, Event.HostStatus.UNREACHABLE)
                         .flatMap(s -> context.state().hosts(s).stream())
                         .collect(Collectors.toSet());
         List<String> reachable = hosts.stream().filter(h -> !excluded.contains(h)).toList();
-        List<Boolean> _ = context.parallel().each(reachable, this::tidy);
+        List<Boolean> _ = context.parallel().each(reachable, this::removeBackups);
     }
 
-    private boolean tidy(String host) throws InterruptedException {
+    private boolean removeBackups(String host) throws InterruptedException {
         boolean allRemoved = true;
-        for (StartedChange change : context.changes().settled(host)) {
+        for (StartedChange change : context.changes().committed(host)) {
             if (change.undo() instanceof Undo.Steps(var _, var _, List<Step> tidy)) {
-                allRemoved &= tidy(change, tidy);
+                allRemoved &= removeBackups(change, tidy);
             }
         }
         return allRemoved;
     }
 
-    private boolean tidy(StartedChange change, List<Step> steps) throws InterruptedException {
+    private boolean removeBackups(StartedChange change, List<Step> steps) throws InterruptedException {
         try {
             for (Step step : steps) {
-                Rollback.take(context.hosts().to(change.on(), change.rights()), change, step);
+                Rollback.runStep(context.hosts().to(change.on(), change.rights()), change, step);
             }
             return true;
         } catch (Failure failure) {
             Failure masked = context.settings().secrets().mask(failure);
             // Prefer the command's output: the failure's own message speaks of a rollback.
             String why = masked.evidence().stream().findFirst().orElseGet(masked::getMessage);
-            context.tell(
+            context.emit(
                     new Event.Message(
                             context.now(),
                             change.place(),

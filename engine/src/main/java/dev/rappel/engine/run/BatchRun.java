@@ -34,7 +34,7 @@ final class BatchRun {
 
     /** Runs the batch; returns the hosts that failed. */
     List<HostFailure> run() throws InterruptedException {
-        context.prompts().together(hosts);
+        context.prompts().beginBatch(hosts);
         BatchSchedule schedule = new BatchSchedule(guards, hosts);
         Optional<BatchSchedule.Failures> failures = schedule.run();
         if (failures.isPresent()) {
@@ -43,8 +43,8 @@ final class BatchRun {
                     .forEach(host ->
                             finish(host)
                                     .forEach(change ->
-                                            context.stays(change, "is needed by other hosts")));
-            return putBack(failures.get().hosts(), failures.get().task());
+                                            context.reportKept(change, "is needed by other hosts")));
+            return rollBack(failures.get().hosts(), failures.get().task());
         }
         new StartedServicesCheck(context).settle(hosts);
         hosts.forEach(this::finish);
@@ -56,36 +56,36 @@ final class BatchRun {
      * committed too.
      */
     private List<StartedChange> finish(String host) {
-        context.tell(new Event.HostDone(context.now(), plan.number(), host));
-        return context.changes().settle(host);
+        context.emit(new Event.HostDone(context.now(), plan.number(), host));
+        return context.changes().commit(host);
     }
 
     /** Rolls back the hosts on which a service started by this run has since stopped. */
-    List<HostFailure> ended() throws InterruptedException {
-        List<HostFailure> ended = new StartedServicesCheck(context).ended(hosts);
+    List<HostFailure> rollBackCrashedServices() throws InterruptedException {
+        List<HostFailure> ended = new StartedServicesCheck(context).findCrashed(hosts);
         ended.forEach(hostFailure -> context.changes().reopen(hostFailure.host(), plan.number()));
-        return context.parallel().each(ended, hostFailure -> putBack(hostFailure, false));
+        return context.parallel().each(ended, hostFailure -> rollBack(hostFailure, false));
     }
 
     /** Rolls back the failed hosts and the unfinished hosts of the batch, in parallel. */
-    private List<HostFailure> putBack(List<HostFailure> failed, int task)
+    private List<HostFailure> rollBack(List<HostFailure> failed, int task)
             throws InterruptedException {
-        List<UnfinishedHostRollback.End> results =
-                context.parallel().each(hosts, host -> putBack(host, failed, task));
-        boolean othersRolledBack = results.stream().anyMatch(UnfinishedHostRollback.End::putBack);
+        List<UnfinishedHostRollback.Result> results =
+                context.parallel().each(hosts, host -> rollBack(host, failed, task));
+        boolean othersRolledBack = results.stream().anyMatch(UnfinishedHostRollback.Result::rolledBack);
         return results.stream()
-                .flatMap(end -> end.wrong().stream())
-                .map(hostFailure -> othersRolledBack ? hostFailure.besideOthers() : hostFailure)
+                .flatMap(end -> end.failure().stream())
+                .map(hostFailure -> othersRolledBack ? hostFailure.withBatchRolledBack() : hostFailure)
                 .toList();
     }
 
-    private UnfinishedHostRollback.End putBack(String host, List<HostFailure> failed, int task) {
+    private UnfinishedHostRollback.Result rollBack(String host, List<HostFailure> failed, int task) {
         Optional<HostFailure> own = failed.stream().filter(w -> w.host().equals(host)).findFirst();
         return own.isPresent()
-                ? new UnfinishedHostRollback.End(
-                        false, own.map(hostFailure -> putBack(hostFailure, isDelegated(task))))
+                ? new UnfinishedHostRollback.Result(
+                        false, own.map(hostFailure -> rollBack(hostFailure, isDelegated(task))))
                 : new UnfinishedHostRollback(context, partitions, host, task)
-                        .putBack(failed.getFirst());
+                        .rollBack(failed.getFirst());
     }
 
     private boolean isDelegated(int task) {
@@ -96,26 +96,26 @@ final class BatchRun {
      * @param delegated whether the task was delegated, in which case the unreachable host may be
      *     the delegate
      */
-    private HostFailure putBack(HostFailure hostFailure, boolean delegated) {
+    private HostFailure rollBack(HostFailure hostFailure, boolean delegated) {
         String host = hostFailure.host();
         List<StartedChange> started = context.changes().begun(host);
         // An act that lost its connection counts as failed even if the host has reconnected.
         boolean unreachable =
                 hostFailure.failure().kind() == Failure.Kind.UNREACHABLE
-                        && (started.isEmpty() || !started.getLast().hasFailedItself());
+                        && (started.isEmpty() || !started.getLast().hasFailed());
         if (unreachable && !(delegated && started.isEmpty())) {
-            context.tell(new Event.HostLost(context.now(), host, hostFailure.failure()));
+            context.emit(new Event.HostLost(context.now(), host, hostFailure.failure()));
         }
         if (started.isEmpty()) {
             return hostFailure;
         }
         if (started.stream().allMatch(b -> b.undo() instanceof Undo.Impossible)
-                && (unreachable || started.stream().allMatch(StartedChange::hasFailedItself))) {
+                && (unreachable || started.stream().allMatch(StartedChange::hasFailed))) {
             // Nothing to roll back: all changes are irreversible, and either they are the attempts
             // that failed or
             // the host is unreachable.
             context.changes().close(host);
-            return unreachable ? hostFailure.left(started) : hostFailure;
+            return unreachable ? hostFailure.withPendingChanges(started) : hostFailure;
         }
         Optional<Failure> rollbackFailure =
                 new Rollback(context, partitions).undo(host, started, false);
@@ -124,7 +124,7 @@ final class BatchRun {
             return new HostFailure(host, hostFailure.failure(), rollbackFailure, true);
         }
         return unreachable && rollbackFailure.get().kind() == Failure.Kind.UNREACHABLE
-                ? hostFailure.left(started)
+                ? hostFailure.withPendingChanges(started)
                 : hostFailure.stuck(rollbackFailure.get(), started);
     }
 }

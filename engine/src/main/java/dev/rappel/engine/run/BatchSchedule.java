@@ -154,8 +154,8 @@ final class BatchSchedule {
         boolean stopped = false;
         for (String host : due) {
             switch (checkMembers(
-                    host, number, resultByHost.getOrDefault(host, new HostResult.Well()))) {
-                case HostResult.Well _ -> progress.put(host, number + 1);
+                    host, number, resultByHost.getOrDefault(host, new HostResult.Succeeded()))) {
+                case HostResult.Succeeded _ -> progress.put(host, number + 1);
                 case HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> stopped = true;
                 case HostResult.Failed result ->
@@ -175,7 +175,7 @@ final class BatchSchedule {
             return List.of();
         }
         return List.of(
-                IncludeConditionEvaluator.once(
+                IncludeConditionEvaluator.runOnceHost(
                                 play,
                                 task,
                                 due.stream().map(context::host).toList(),
@@ -185,7 +185,7 @@ final class BatchSchedule {
 
     /** Fails a host that finishes the play while a temporarily interrupted member is still down. */
     private HostResult checkMembers(String host, int task, HostResult result) {
-        if (task < play.tasks().size() - 1 || !(result instanceof HostResult.Well)) {
+        if (task < play.tasks().size() - 1 || !(result instanceof HostResult.Succeeded)) {
             return result;
         }
         return interruptions.openOn(host).stream()
@@ -216,12 +216,12 @@ final class BatchSchedule {
             HostResult result = run.run();
             if (result instanceof HostResult.Deferred) {
                 deferred.put(host, run);
-            } else if (result instanceof HostResult.Well) {
+            } else if (result instanceof HostResult.Succeeded) {
                 if (task.runOnce()) {
                     doneOnce.add(number);
                 }
                 for (String recipient : task.runOnce() ? hosts : List.of(host)) {
-                    run.learnt()
+                    run.learnedValues()
                             .forEach((name, value) -> context.values().put(recipient, name, value));
                 }
             }

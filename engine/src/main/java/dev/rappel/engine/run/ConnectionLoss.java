@@ -16,8 +16,8 @@ record ConnectionLoss(String title, String on, Failure failure) {
      * dev.rappel.engine.module.Hosts} has killed the interrupted command. Only an irreversible
      * change needs a manual check; others are rolled back and verified.
      */
-    Failure back(StartedChange change) {
-        change.failedItself();
+    Failure afterReconnect(StartedChange change) {
+        change.markFailed();
         boolean irreversible = change.undo() instanceof Undo.Impossible;
         return Failure.of(Failure.Kind.UNREACHABLE, during())
                 .why(
@@ -34,7 +34,7 @@ record ConnectionLoss(String title, String on, Failure failure) {
      *
      * @param away the reason why the host cannot be used
      */
-    Failure away(StartedChange change, Failure away) {
+    Failure afterFailedReconnect(StartedChange change, Failure away) {
         change.lost();
         return Failure.of(
                         away.kind(),

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 final class DisruptionMutex {
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
-    private final Map<Object, Part> parts = new HashMap<>();
+    private final Map<Object, Scope> parts = new HashMap<>();
 
-    private static final class Part {
+    private static final class Scope {
         private final ReentrantLock lock = new ReentrantLock(true);
         private volatile String holder = "";
         private volatile String stuck = "";
@@ -25,9 +25,9 @@ final class DisruptionMutex {
 
     /** The lock of a partition or cluster, held for one of its hosts. */
     static final class Held implements AutoCloseable {
-        private final Part part;
+        private final Scope part;
 
-        private Held(Part part) {
+        private Held(Scope part) {
             this.part = part;
         }
 
@@ -43,7 +43,7 @@ final class DisruptionMutex {
          * @throws Failure of kind STUCK if another host in this scope failed to roll back and may
          *     still be down
          */
-        void sparesAnother() throws Failure {
+        void checkNoOtherHostStuck() throws Failure {
             if (!part.stuck.isEmpty() && !part.stuck.equals(part.holder)) {
                 throw Failure.of(Failure.Kind.STUCK, part.holder + " was not rolled back")
                         .why(
@@ -67,10 +67,10 @@ final class DisruptionMutex {
      * @param host the host to interrupt
      * @param progress receives a progress message if the wait is long
      */
-    Held take(Object scope, String host, Consumer<String> progress) throws InterruptedException {
-        Part part;
+    Held acquire(Object scope, String host, Consumer<String> progress) throws InterruptedException {
+        Scope part;
         synchronized (parts) {
-            part = parts.computeIfAbsent(scope, _ -> new Part());
+            part = parts.computeIfAbsent(scope, _ -> new Scope());
         }
         String reported = "";
         while (!part.lock.tryLock(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Uploads the next batch's large files while the current batch runs, since a rolling play mostly
- * waits for services and leaves the network idle. Files are staged at {@link Upload#early}, so the
+ * waits for services and leaves the network idle. Files are staged at {@link Upload#prefetch}, so the
  * host's own files are untouched until its batch starts. Failures are ignored: the task then
  * uploads the file itself and reports any error.
  */
@@ -46,14 +46,14 @@ final class EarlyUpload implements AutoCloseable {
             set -- "$1" $(stat -f -c '%%a %%S' "$d")
             [ $(($2 * $3 / 8)) -gt "$1" ]
             """
-                    .formatted(Upload.EARLY);
+                    .formatted(Upload.PREFETCH_DIRECTORY);
 
     private static final String REMOVE_STAGING =
             """
             # Takes away files that were sent early
             rm -rf %1$s %2$s%1$s
             """
-                    .formatted(Upload.EARLY, HostFileDigest.NOTES);
+                    .formatted(Upload.PREFETCH_DIRECTORY, HostFileDigest.CACHE_DIRECTORY);
 
     private final RunContext context;
     private final Play play;
@@ -91,8 +91,8 @@ final class EarlyUpload implements AutoCloseable {
                 .flatMap(step ->
                         step instanceof Step.Put(Upload upload)
                                         && upload.content() instanceof FileContent.Local local
-                                        && local.size() > Upload.LARGE
-                                ? Stream.of(upload.early())
+                                        && local.size() > Upload.PREFETCH_THRESHOLD
+                                ? Stream.of(upload.prefetch())
                                 : Stream.empty())
                 .distinct()
                 .toList();
@@ -102,7 +102,7 @@ final class EarlyUpload implements AutoCloseable {
         try {
             HostAccess access = connect(host);
             long size = files.stream().mapToLong(f -> f.content().size()).sum();
-            if (access.run(Script.of(CREATE_STAGING, SCRIPT_TIMEOUT, new Value.Whole(size))).ok()) {
+            if (access.run(Script.of(CREATE_STAGING, SCRIPT_TIMEOUT, new Value.Int(size))).ok()) {
                 for (Upload file : files) {
                     access.upload(file);
                 }
@@ -125,15 +125,15 @@ final class EarlyUpload implements AutoCloseable {
     }
 
     /** Waits for the uploads to these hosts, and reports a long wait. */
-    void end(List<String> hosts) throws InterruptedException {
+    void await(List<String> hosts) throws InterruptedException {
         for (String host : hosts) {
             Thread one = uploads.get(host);
-            if (one != null && !context.stop().breakable(() -> one.join(REPORT_AFTER))) {
+            if (one != null && !context.stop().interruptibly(() -> one.join(REPORT_AFTER))) {
                 Event.TaskPlace place =
                         new Event.TaskPlace(plan.number(), 0, 0, host, "large files");
-                context.tell(
+                context.emit(
                         new Event.Message(context.now(), place, "are still being uploaded", 0));
-                boolean _ = context.stop().breakable(() -> one.join(Duration.ofDays(1)));
+                boolean _ = context.stop().interruptibly(() -> one.join(Duration.ofDays(1)));
             }
         }
     }

@@ -58,7 +58,7 @@ final class GuardCheck implements AutoCloseable {
         for (Act act : acts) {
             List<AffectedMember> members =
                     context.stop()
-                            .breakable(() ->
+                            .interruptibly(() ->
                                     services.affectedBy(MemberFinder.guardedTargets(act), ready));
             membersByAct.put(act, members);
             all.addAll(members);
@@ -71,12 +71,12 @@ final class GuardCheck implements AutoCloseable {
      *
      * @param number the zero-based index of the act in its change
      */
-    Optional<AttemptResult> ask(
+    Optional<AttemptResult> check(
             int number, Act act, StartedChange change, Guard guard, Remedy remedy)
             throws Failure, InterruptedException {
         if (partitionLock.isEmpty()) {
             releaseClusters(); // the partition is always locked first
-            context.stop().breakable(this::lockPartition);
+            context.stop().interruptibly(this::lockPartition);
         }
         GuardVerdict verdict = withRemedies(number, guard, remedy);
         if (verdict instanceof GuardVerdict.Allowed allowed) {
@@ -87,7 +87,7 @@ final class GuardCheck implements AutoCloseable {
             }
             verdict = checkServices(number, membersOf(act), allowed);
         }
-        context.tell(new Event.GuardAsked(context.now(), place, act, verdict));
+        context.emit(new Event.GuardAsked(context.now(), place, act, verdict));
         return switch (verdict) {
             case GuardVerdict.Allowed _ -> Optional.empty();
             case GuardVerdict.Denied denied ->
@@ -114,7 +114,7 @@ final class GuardCheck implements AutoCloseable {
         PlayGuards play = services.play();
         if (clusterLocks.isEmpty()) {
             context.stop()
-                    .breakable(() -> {
+                    .interruptibly(() -> {
                         play.lockClusters(place, members, clusterLocks);
                         return true;
                     });
@@ -126,7 +126,7 @@ final class GuardCheck implements AutoCloseable {
                             number,
                             () ->
                                     context.stop()
-                                            .breakable(() ->
+                                            .interruptibly(() ->
                                                     play.canSpare(
                                                             place,
                                                             member,
@@ -142,7 +142,7 @@ final class GuardCheck implements AutoCloseable {
             }
             seen.put(member.service(), verdict.seen());
         }
-        return new GuardVerdict.Allowed(new Value.Fields(seen));
+        return new GuardVerdict.Allowed(new Value.MapValue(seen));
     }
 
     private GuardVerdict withRemedies(int number, Guard guard, Remedy remedy)
@@ -163,7 +163,7 @@ final class GuardCheck implements AutoCloseable {
     /** Runs a remedy. If it fails, the denial stands and stops the run. */
     private void remedy(int number, Act act, Remedy remedy) throws Failure, InterruptedException {
         TimeSource.Stopwatch watch = context.time().stopwatch();
-        context.keep(new Event.ActStarted(context.now(), place, number, act, true));
+        context.emitDurably(new Event.ActStarted(context.now(), place, number, act, true));
         try {
             remedy.act(act);
         } catch (Failure failure) {
@@ -173,7 +173,7 @@ final class GuardCheck implements AutoCloseable {
             report(failure.getMessage());
             return;
         }
-        context.keep(new Event.ActEnded(context.now(), place, number, act, true, watch.elapsed()));
+        context.emitDurably(new Event.ActEnded(context.now(), place, number, act, true, watch.elapsed()));
     }
 
     /** Whether the last verdict relies on other hosts, and therefore expires. */
@@ -196,7 +196,7 @@ final class GuardCheck implements AutoCloseable {
     }
 
     private void report(String text) {
-        context.tell(
+        context.emit(
                 new Event.Progress(context.now(), place, context.settings().secrets().mask(text)));
     }
 
@@ -205,8 +205,8 @@ final class GuardCheck implements AutoCloseable {
         partitionLock =
                 Optional.of(
                         context.disruptionLocks()
-                                .take(
-                                        services.play().partitions().together(ready.on()),
+                                .acquire(
+                                        services.play().partitions().partitionOf(ready.on()),
                                         ready.on(),
                                         this::report));
         return true;

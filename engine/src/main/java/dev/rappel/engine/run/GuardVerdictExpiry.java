@@ -28,18 +28,18 @@ final class GuardVerdictExpiry {
      * The maximum number of guard checks; the validity doubles with each, to allow for slow
      * clusters.
      */
-    static final int TRIES = 4;
+    static final int MAX_ATTEMPTS = 4;
 
     private static final Duration UPTIME_TIMEOUT = Duration.ofSeconds(30);
 
     static final String UPTIME = "read -r up rest < /proc/uptime && echo \"${up%%.*}\"";
 
     /**
-     * The exit status that, together with {@link #OLD} on stderr, identifies an expired verdict.
+     * The exit status that, together with {@link #EXPIRED_MESSAGE} on stderr, identifies an expired verdict.
      */
     static final int STATUS = 76;
 
-    static final String OLD = "rappel: the answer of the guard is too old";
+    static final String EXPIRED_MESSAGE = "rappel: the answer of the guard is too old";
 
     /** Prepended to the disruptive script. */
     static final String CHECK =
@@ -49,7 +49,7 @@ final class GuardVerdictExpiry {
             if [ "$rappel_up" -lt 0 ] || [ "$rappel_up" -gt "$rappel_good" ]; then echo 'OLD' >&2; exit 76; fi
             unset rappel_up rappel_rest rappel_asked rappel_good
             """
-                    .replace("OLD", OLD);
+                    .replace("OLD", EXPIRED_MESSAGE);
 
     private final String uptimeAtCheck;
     private final int validitySeconds;
@@ -83,12 +83,12 @@ final class GuardVerdictExpiry {
      * Whether the host rejected the act, without running any of it, because the verdict had
      * expired.
      */
-    boolean isOld() {
+    boolean isExpired() {
         return expired;
     }
 
     /** Returns the progress message for a repeated guard check. */
-    String again() {
+    String retryMessage() {
         return "the guard check was older than "
                 + validitySeconds
                 + "s when the interruption was due: checking again";
@@ -120,7 +120,7 @@ final class GuardVerdictExpiry {
             return shell.run(script);
         }
         ScriptResult reply = shell.run(withExpiryCheck(script));
-        if (reply.status() == STATUS && reply.err().strip().equals(OLD)) {
+        if (reply.status() == STATUS && reply.err().strip().equals(EXPIRED_MESSAGE)) {
             expired = true;
             throw Failure.of(Failure.Kind.REFUSED, "the guard check has expired");
         }
@@ -142,7 +142,7 @@ final class GuardVerdictExpiry {
         }
         SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
         environment.put("rappel_asked", new Value.Text(uptimeAtCheck));
-        environment.put("rappel_good", new Value.Whole(validitySeconds));
+        environment.put("rappel_good", new Value.Int(validitySeconds));
         return new Script(
                 CHECK + script.text(),
                 script.parameters(),

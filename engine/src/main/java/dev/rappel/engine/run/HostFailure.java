@@ -17,14 +17,14 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
      *
      * @param changed whether the run changed any host
      */
-    static Failure together(List<HostFailure> all, boolean changed) {
+    static Failure combine(List<HostFailure> all, boolean changed) {
         Optional<HostFailure> stuck = all.stream().filter(w -> w.stuck().isPresent()).findFirst();
         if (stuck.isPresent()) {
             return stuck(stuck.get()).evidence(others(stuck.get(), all));
         }
         HostFailure first =
                 all.stream()
-                        .filter(HostFailure::isAway)
+                        .filter(HostFailure::isUnreachable)
                         .findFirst()
                         .orElseGet(() -> primaryFailure(all));
         Failure failure = first.failure();
@@ -71,13 +71,13 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
                 + (more == 0 ? "" : " and " + more + (more == 1 ? " other" : " others"));
     }
 
-    private boolean isAway() {
+    private boolean isUnreachable() {
         return !putBack && failure.kind() == Failure.Kind.UNREACHABLE;
     }
 
     /** Adds help that lists the changes to check once the unreachable host is back. */
-    HostFailure left(List<StartedChange> changes) {
-        return new HostFailure(host, failure.help(left(failure.help(), changes)), stuck, putBack);
+    HostFailure withPendingChanges(List<StartedChange> changes) {
+        return new HostFailure(host, failure.help(withPendingChanges(failure.help(), changes)), stuck, putBack);
     }
 
     /**
@@ -90,7 +90,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         return new HostFailure(
                 host,
                 failure,
-                Optional.of(lost ? why.help(left(why.help(), changes)) : why),
+                Optional.of(lost ? why.help(withPendingChanges(why.help(), changes)) : why),
                 false);
     }
 
@@ -98,11 +98,11 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
      * Marks this failure as rolled back because other hosts of its batch were, even if this host
      * had no changes.
      */
-    HostFailure besideOthers() {
-        return isAway() || stuck.isPresent() ? this : new HostFailure(host, failure, stuck, true);
+    HostFailure withBatchRolledBack() {
+        return isUnreachable() || stuck.isPresent() ? this : new HostFailure(host, failure, stuck, true);
     }
 
-    private String left(String first, List<StartedChange> changes) {
+    private String withPendingChanges(String first, List<StartedChange> changes) {
         StringBuilder help = new StringBuilder(first);
         help.append(help.isEmpty() ? "" : "\n")
                 .append("once ")
@@ -114,7 +114,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
     }
 
     /** Appends the advice to run again, which continues with the rolled-back host. */
-    static String goOn(String help) {
+    static String withRerunAdvice(String help) {
         return (help.isEmpty() ? "" : help + "; ")
                 + "once that is fixed, run it again: it continues with this host";
     }
@@ -123,7 +123,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         if (first.putBack()) {
             return Failure.Kind.PUT_BACK;
         }
-        if (first.isAway()) {
+        if (first.isUnreachable()) {
             return Failure.Kind.UNREACHABLE;
         }
         return changed ? Failure.Kind.FAILED : first.failure().kind();

@@ -61,7 +61,7 @@ final class HostOrderFactsRefresh {
                                     .help(failure.help())
                                     .evidence(failure.evidence());
                     case HostResult.Stopped _ -> throw new InterruptedException();
-                    case HostResult.Well _, HostResult.Deferred _ -> {}
+                    case HostResult.Succeeded _, HostResult.Deferred _ -> {}
                 }
             }
         }
@@ -85,11 +85,11 @@ final class HostOrderFactsRefresh {
     }
 
     private void refresh(Play play, Task task, String host) throws Failure, InterruptedException {
-        List<Value.Fields> results = new ArrayList<>();
-        List<CallResolver.Turn> iterations =
-                context.calls().turns(play, task, context.host(host), context.values().seen(host));
-        for (CallResolver.Turn iteration : iterations) {
-            CallResolution prepared = iteration.prepare(context.values().seen(host));
+        List<Value.MapValue> results = new ArrayList<>();
+        List<CallResolver.Iteration> iterations =
+                context.calls().iterations(play, task, context.host(host), context.values().bindings(host));
+        for (CallResolver.Iteration iteration : iterations) {
+            CallResolution prepared = iteration.prepare(context.values().bindings(host));
             if (prepared instanceof CallResolution.Ready<?, ?> ready) {
                 observe(ready, task, host).ifPresent(results::add);
             } else if (prepared instanceof CallResolution.Skipped) {
@@ -98,19 +98,19 @@ final class HostOrderFactsRefresh {
         }
         // A missing result would need the task to run again, and the stale one must not be used.
         boolean complete = !results.isEmpty() && results.size() == iterations.size();
-        new TaskEvaluation(play, task, context.host(host), context.values().seen(host))
+        new TaskEvaluation(play, task, context.host(host), context.values().bindings(host))
                 .register(context.values(), results, complete);
     }
 
     /** Refreshes the task's facts; returns its result if the task has nothing to change. */
-    private <A extends Record, S> Optional<Value.Fields> observe(
+    private <A extends Record, S> Optional<Value.MapValue> observe(
             CallResolution.Ready<A, S> ready, Task task, String host)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         Event.TaskPlace place = new Event.TaskPlace(number, 0, 0, host, ready.title());
         S state =
                 context.stop()
-                        .breakable(() ->
+                        .interruptibly(() ->
                                 HostObserver.at(
                                         () ->
                                                 TaskHostAccess.hosts(
@@ -120,14 +120,14 @@ final class HostOrderFactsRefresh {
                                                         ready.on(),
                                                         ready.rights()),
                                         module.observe(ready.call())));
-        Value.Fields facts = module.facts(state);
+        Value.MapValue facts = module.facts(state);
         for (DeclaredOutput fact : task.module().facts()) {
             Optional<Value> value = Optional.ofNullable(facts.fields().get(fact.name()));
             if (value.isPresent()) {
                 context.values().put(host, fact.name(), value.get());
             } else {
                 // Don't keep a stale value.
-                context.values().later(host, fact.name());
+                context.values().markUnknown(host, fact.name());
             }
         }
         return module.diff(state, ready.call()) instanceof Change.None<S>

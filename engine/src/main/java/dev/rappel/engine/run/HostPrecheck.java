@@ -68,7 +68,7 @@ record HostPrecheck(
         IdentityProbe probe =
                 new IdentityProbe(context.inventory(), context.calls(), context.hosts());
         List<String> replacements =
-                approved.replacements(context.stop().breakable(() -> probe.on(host.name())));
+                approved.replacements(context.stop().interruptibly(() -> probe.on(host.name())));
         if (!replacements.isEmpty()) {
             throw Failure.of(
                             context.state().isChanged() ? Failure.Kind.FAILED : Failure.Kind.STALE,
@@ -97,11 +97,11 @@ record HostPrecheck(
                     checkTask(
                             place,
                             number,
-                            context.values().seen(host.name()).withUnknown(pending),
+                            context.values().bindings(host.name()).withUnknown(pending),
                             earlier);
                 }
                 earlier.addAll(acts);
-                unpredictable |= outcomes.stream().anyMatch(PlannedOutcome::unforeseen);
+                unpredictable |= outcomes.stream().anyMatch(PlannedOutcome::isUnpredictable);
             }
             task.register().ifPresent(pending::add);
             task.module().facts().forEach(fact -> pending.add(fact.name()));
@@ -112,8 +112,8 @@ record HostPrecheck(
     private void checkTask(Event.TaskPlace place, int number, NameBindings names, List<Act> before)
             throws Failure, InterruptedException {
         List<PlannedOutcome> outcomes = outcomes(number);
-        List<CallResolver.Turn> iterations =
-                context.calls().turns(play, play.tasks().get(number), host, names);
+        List<CallResolver.Iteration> iterations =
+                context.calls().iterations(play, play.tasks().get(number), host, names);
         List<Act> earlier = new ArrayList<>(before);
         for (int iteration = 0;
                 iteration < Math.min(iterations.size(), outcomes.size());
@@ -127,7 +127,7 @@ record HostPrecheck(
                 PlannedActs planned = PlannedActs.of(plan, number, host.name(), iteration, false);
                 List<Act> unapproved =
                         planned.unapproved(
-                                context.stop().breakable(() -> needed(place, ready, earlier)),
+                                context.stop().interruptibly(() -> needed(place, ready, earlier)),
                                 host.name(),
                                 done());
                 if (!unapproved.isEmpty()) {

@@ -4,7 +4,7 @@ import dev.rappel.engine.text.Failure;
 
 /** The result of work on a host. */
 sealed interface HostResult {
-    record Well() implements HostResult {}
+    record Succeeded() implements HostResult {}
 
     record Failed(String host, Failure failure) implements HostResult {}
 

@@ -43,14 +43,14 @@ final class HostTaskRun {
     private final Task task;
     private final int number;
     private final Host host;
-    private final List<Value.Fields> results = new ArrayList<>();
+    private final List<Value.MapValue> results = new ArrayList<>();
     private final SequencedMap<String, Value> facts = new LinkedHashMap<>();
 
     /** The failure of the current iteration's latest attempt. */
     private Optional<Failure> lastFailure = Optional.empty();
 
     /** The remaining iterations; empty before the first {@link #run}. */
-    private final Deque<CallResolver.Turn> pendingIterations = new ArrayDeque<>();
+    private final Deque<CallResolver.Iteration> pendingIterations = new ArrayDeque<>();
 
     private int nextIteration;
 
@@ -72,10 +72,10 @@ final class HostTaskRun {
     }
 
     /** Returns the values for later tasks: facts, variables and the registered result. */
-    SequencedMap<String, Value> learnt() {
+    SequencedMap<String, Value> learnedValues() {
         SequencedMap<String, Value> all = new LinkedHashMap<>(facts);
         task.register()
-                .filter(_ -> !IncludeConditionEvaluator.keep(play, task, host, seen()))
+                .filter(_ -> !IncludeConditionEvaluator.keepsRegistered(play, task, host, seen()))
                 .ifPresent(
                         name -> evaluation().registered(results).ifPresent(v -> all.put(name, v)));
         return all;
@@ -87,21 +87,21 @@ final class HostTaskRun {
      */
     HostResult run() throws InterruptedException {
         if (pendingIterations.isEmpty()) {
-            pendingIterations.addAll(context.calls().turns(play, task, host, seen()));
+            pendingIterations.addAll(context.calls().iterations(play, task, host, seen()));
         }
         for (; !pendingIterations.isEmpty(); pendingIterations.remove(), nextIteration++) {
             context.stop().check();
             HostResult result = turn(nextIteration, pendingIterations.element());
-            if (!(result instanceof HostResult.Well)) {
+            if (!(result instanceof HostResult.Succeeded)) {
                 return result;
             }
         }
-        return new HostResult.Well();
+        return new HostResult.Succeeded();
     }
 
     /** Returns the host's values, including those set by earlier iterations. */
     private NameBindings seen() {
-        NameBindings before = context.values().seen(host.name());
+        NameBindings before = context.values().bindings(host.name());
         return name -> {
             Value fact = facts.get(name);
             return fact == null ? before.find(name) : new NameBindings.Known(fact);
@@ -112,7 +112,7 @@ final class HostTaskRun {
         return new TaskEvaluation(play, task, host, seen());
     }
 
-    private HostResult turn(int turn, CallResolver.Turn iteration) throws InterruptedException {
+    private HostResult turn(int turn, CallResolver.Iteration iteration) throws InterruptedException {
         CallResolution resolution = iteration.prepare(seen());
         String title =
                 resolution instanceof CallResolution.Ready<?, ?> ready
@@ -126,7 +126,7 @@ final class HostTaskRun {
                         host.name(),
                         context.settings().secrets().mask(title));
         TimeSource.Stopwatch watch = context.time().stopwatch();
-        context.tell(new Event.TaskStarted(context.now(), place));
+        context.emit(new Event.TaskStarted(context.now(), place));
         context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
         try {
             new HostPrecheck(context, play, plan, partitions, host).before(place);
@@ -137,7 +137,7 @@ final class HostTaskRun {
             case CallResolution.Skipped(String condition) -> {
                 results.add(RegisteredResultBuilder.skipped());
                 end(place, Event.TaskEnd.SKIPPED, condition, watch);
-                yield new HostResult.Well();
+                yield new HostResult.Succeeded();
             }
             case CallResolution.Later(var names) ->
                     failed(
@@ -146,7 +146,7 @@ final class HostTaskRun {
                                     .why("undefined on this host: " + String.join(", ", names))
                                     .help("the task that sets it did not run on " + host.name()),
                             watch);
-            case CallResolution.Wrong(Diagnostic diagnostic) ->
+            case CallResolution.Invalid(Diagnostic diagnostic) ->
                     failed(place, invalidTask(place, diagnostic), watch);
             case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
         };
@@ -162,7 +162,7 @@ final class HostTaskRun {
 
     private HostResult runAttempts(
             Event.TaskPlace place,
-            CallResolver.Turn iteration,
+            CallResolver.Iteration iteration,
             CallResolution.Ready<?, ?> ready,
             TimeSource.Stopwatch watch)
             throws InterruptedException {
@@ -185,7 +185,7 @@ final class HostTaskRun {
 
     private HostResult repeat(
             Event.TaskPlace place,
-            CallResolver.Turn iteration,
+            CallResolver.Iteration iteration,
             CallResolution.Ready<?, ?> first,
             TimeSource.Stopwatch watch)
             throws InterruptedException {
@@ -199,12 +199,12 @@ final class HostTaskRun {
                             : Optional.empty();
             AttemptResult attempt = checkUntil(done, n, maxAttempts);
             switch (attempt) {
-                case AttemptResult.Well success -> {
+                case AttemptResult.Succeeded success -> {
                     well(place, success, watch);
-                    return new HostResult.Well();
+                    return new HostResult.Succeeded();
                 }
                 case AttemptResult.Deferred _ -> {
-                    context.tell(
+                    context.emit(
                             new Event.Progress(
                                     context.now(),
                                     place,
@@ -215,7 +215,7 @@ final class HostTaskRun {
                     if (!retry || n >= maxAttempts) {
                         return failed(place, failure, watch);
                     }
-                    context.tell(
+                    context.emit(
                             new Event.Progress(
                                     context.now(),
                                     place,
@@ -230,7 +230,7 @@ final class HostTaskRun {
             Duration delay = task.retry().map(RetrySettings::delay).orElse(Duration.ZERO);
             boolean _ =
                     context.stop()
-                            .breakable(() -> {
+                            .interruptibly(() -> {
                                 context.time().pause(delay);
                                 return true;
                             });
@@ -271,7 +271,7 @@ final class HostTaskRun {
 
     /** Checks the task's {@code until} conditions after a successful attempt. */
     private AttemptResult checkUntil(AttemptResult attempt, int n, int maxAttempts) {
-        if (!(attempt instanceof AttemptResult.Well success) || task.retry().isEmpty()) {
+        if (!(attempt instanceof AttemptResult.Succeeded success) || task.retry().isEmpty()) {
             return attempt;
         }
         NameBindings names = evaluation().names();
@@ -285,12 +285,12 @@ final class HostTaskRun {
             EvaluationResult outcome = until.evaluate(now);
             if (!(outcome instanceof EvaluationResult.Known(Value.Bool(boolean truth, var _)))
                     || !truth) {
-                success.begun().ifPresent(StartedChange::failedItself);
+                success.begun().ifPresent(StartedChange::markFailed);
                 String seen =
                         outcome instanceof EvaluationResult.Failed(Diagnostic diagnostic)
                                 ? diagnostic.title()
                                 : ValueText.line(
-                                        ConditionEvaluator.seen(
+                                        ConditionEvaluator.referencedValues(
                                                 until, now, context.settings().secrets()));
                 boolean last = n >= maxAttempts;
                 String times = "tried " + n + (n == 1 ? " time" : " times");
@@ -311,13 +311,13 @@ final class HostTaskRun {
     }
 
     private void well(
-            Event.TaskPlace place, AttemptResult.Well success, TimeSource.Stopwatch watch) {
+            Event.TaskPlace place, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
         maskIfSecret(task.register(), success.result());
         success.facts().fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
         results.add(success.result());
         facts.putAll(success.facts().fields());
         success.message().ifPresent(m -> message(place, m));
-        context.tell(
+        context.emit(
                 new Event.ResultKnown(context.now(), place, success.result(), success.facts()));
         end(place, success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME, "", watch);
     }
@@ -328,7 +328,7 @@ final class HostTaskRun {
      */
     private void maskIfSecret(Optional<String> name, Value value) {
         if (name.filter(play.names().secrets()::contains).isPresent()) {
-            SecretTexts.tellAll(value, context.settings().secrets()::add);
+            SecretTexts.maskAll(value, context.settings().secrets()::add);
         }
     }
 
@@ -342,7 +342,7 @@ final class HostTaskRun {
                                     .write(plain(message.value()))
                                     .toPrettyString();
                 };
-        context.tell(new Event.Message(context.now(), place, text, message.verbosity()));
+        context.emit(new Event.Message(context.now(), place, text, message.verbosity()));
     }
 
     /**
@@ -353,7 +353,7 @@ final class HostTaskRun {
                 value,
                 leaf ->
                         switch (leaf) {
-                            case Value.Whole(long number, String _) -> new Value.Whole(number);
+                            case Value.Int(long number, String _) -> new Value.Int(number);
                             case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
                             case Value.Scalar scalar -> new Value.Text(scalar.written());
                             case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
@@ -363,12 +363,12 @@ final class HostTaskRun {
 
     private void end(
             Event.TaskPlace place, Event.TaskEnd end, String note, TimeSource.Stopwatch watch) {
-        context.tell(new Event.TaskEnded(context.now(), place, end, note, watch.elapsed()));
+        context.emit(new Event.TaskEnded(context.now(), place, end, note, watch.elapsed()));
     }
 
     private HostResult failed(Event.TaskPlace place, Failure failure, TimeSource.Stopwatch watch) {
         Failure masked = context.settings().secrets().mask(failure);
-        context.tell(new Event.TaskFailed(context.now(), place, masked));
+        context.emit(new Event.TaskFailed(context.now(), place, masked));
         end(place, Event.TaskEnd.FAILED, masked.what(), watch);
         return new HostResult.Failed(host.name(), masked);
     }

@@ -67,7 +67,7 @@ final class LeaderLastOrder {
                         host,
                         guards.context()
                                 .stop()
-                                .breakable(() ->
+                                .interruptibly(() ->
                                         guards.finder()
                                                 .allOn(
                                                         guards.host(

@@ -84,7 +84,7 @@ final class ModuleCallRun<A extends Record, S> {
                                     done ->
                                             retryOnce(() ->
                                                     context.stop()
-                                                            .breakable(() ->
+                                                            .interruptibly(() ->
                                                                     HostObserver.at(
                                                                             this::host,
                                                                             module.observe(
@@ -149,7 +149,7 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private S observeInterruptibly() throws Failure, InterruptedException {
-        return retryOnce(() -> context.stop().breakable(this::observe));
+        return retryOnce(() -> context.stop().interruptibly(this::observe));
     }
 
     private S observe() throws Failure, InterruptedException {
@@ -175,11 +175,11 @@ final class ModuleCallRun<A extends Record, S> {
     private AttemptResult succeeded(S state) {
         SequencedMap<String, Value> names = new LinkedHashMap<>(module.facts(state).fields());
         names.putAll(module.variables(state, call).fields());
-        return new AttemptResult.Well(
+        return new AttemptResult.Succeeded(
                 RegisteredResultBuilder.of(
                         module.result(state, call), changed || ready.changedEarlier()),
                 changed,
-                new Value.Fields(names),
+                new Value.MapValue(names),
                 module.message(state, call),
                 startedChange);
     }
@@ -203,7 +203,7 @@ final class ModuleCallRun<A extends Record, S> {
         StartedChange inProgress =
                 new StartedChange(services, ready, undo, earlier -> differs(some.acts(), earlier));
         startedChange = Optional.of(inProgress);
-        context.tell(
+        context.emit(
                 new Event.ChangeStarted(
                         context.now(),
                         place,
@@ -222,19 +222,19 @@ final class ModuleCallRun<A extends Record, S> {
         AttemptResult verified = verify();
         if (verified instanceof AttemptResult.Failed(Failure failure, boolean _)
                 && failure.kind() == Failure.Kind.FAILED) {
-            inProgress.failedItself();
+            inProgress.markFailed();
         }
         return verified;
     }
 
     /** The result of a task that registers a secret is not masked yet, so it is withheld. */
     private Event.Receipt receipt() {
-        Value.Fields done = call.done().orElseGet(ModuleCall::nothing);
+        Value.MapValue done = call.done().orElseGet(ModuleCall::nothing);
         SequencedMap<String, Value> fields = new LinkedHashMap<>(done.fields());
         if (secretResult) {
             fields.replaceAll((_, value) -> new Value.Secret(value));
         }
-        return new Event.Receipt(ready.arguments().get(), new Value.Fields(fields));
+        return new Event.Receipt(ready.arguments().get(), new Value.MapValue(fields));
     }
 
     /** Returns how the host differs from its state before these acts; empty if it was restored. */
@@ -296,7 +296,7 @@ final class ModuleCallRun<A extends Record, S> {
             }
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.FAILED) {
-                inProgress.failedItself();
+                inProgress.markFailed();
             }
             if (!inProgress.acts().contains(act) || failure.kind() != Failure.Kind.UNREACHABLE) {
                 return Optional.of(failed(failure));
@@ -322,11 +322,11 @@ final class ModuleCallRun<A extends Record, S> {
                         watch.elapsed(),
                         last ? Optional.of(receipt()) : Optional.empty());
         if (!changes) {
-            context.tell(ended);
+            context.emit(ended);
             return Optional.empty();
         }
         try {
-            context.keep(ended);
+            context.emitDurably(ended);
             guardCheck.awaitMembers(act, inProgress);
             return Optional.empty();
         } catch (Failure failure) {
@@ -337,10 +337,10 @@ final class ModuleCallRun<A extends Record, S> {
     private void begin(int number, Act act, StartedChange inProgress) throws Failure {
         Event started = new Event.ActStarted(context.now(), place, number, act, false);
         if (!act.kind().changes()) {
-            context.tell(started);
+            context.emit(started);
             return;
         }
-        context.keep(started);
+        context.emitDurably(started);
         if (inProgress.acts().isEmpty()) {
             context.changes().begin(place.host(), inProgress);
         }
@@ -354,7 +354,7 @@ final class ModuleCallRun<A extends Record, S> {
         for (int attempt = 1; ; attempt++) {
             GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, attempt, act.steps());
             Optional<AttemptResult> denied =
-                    guardCheck.ask(
+                    guardCheck.check(
                             number,
                             act,
                             inProgress,
@@ -368,22 +368,22 @@ final class ModuleCallRun<A extends Record, S> {
                 done(module.act(guardCheck.isExclusive() ? host.allowed(expiry) : host, call, act));
                 return Optional.empty();
             } catch (Failure failure) {
-                if (!expiry.isOld()) {
+                if (!expiry.isExpired()) {
                     throw failure;
                 }
                 refused(number, act, inProgress);
-                if (attempt == GuardVerdictExpiry.TRIES) {
+                if (attempt == GuardVerdictExpiry.MAX_ATTEMPTS) {
                     return Optional.of(
                             new AttemptResult.Failed(expiry.tooSlow(ready.title()), false));
                 }
-                host.reportProgress(expiry.again());
+                host.reportProgress(expiry.retryMessage());
             }
         }
     }
 
     /** Records that the host rejected an act without running any of it. */
     private void refused(int number, Act act, StartedChange inProgress) throws Failure {
-        context.keep(new Event.ActRefused(context.now(), place, number));
+        context.emitDurably(new Event.ActRefused(context.now(), place, number));
         inProgress.refused(act);
         if (inProgress.acts().isEmpty()) {
             context.changes().notBegun(place.host(), inProgress);
@@ -391,11 +391,11 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private GuardVerdict guardVerdict(Act act) throws Failure, InterruptedException {
-        return context.stop().breakable(() -> guard.verdict(() -> module.guard(host(), call, act)));
+        return context.stop().interruptibly(() -> guard.verdict(() -> module.guard(host(), call, act)));
     }
 
-    private Value.Fields runCheck(Act act) throws Failure, InterruptedException {
-        return context.stop().breakable(() -> module.act(host(), call, act));
+    private Value.MapValue runCheck(Act act) throws Failure, InterruptedException {
+        return context.stop().interruptibly(() -> module.act(host(), call, act));
     }
 
     private static AttemptResult failed(Failure failure) {
@@ -416,12 +416,12 @@ final class ModuleCallRun<A extends Record, S> {
         try {
             HostAccess _ = host();
         } catch (Failure error) {
-            return Optional.of(connectionLoss.away(inProgress, error));
+            return Optional.of(connectionLoss.afterFailedReconnect(inProgress, error));
         }
         if (converges()) {
             return Optional.empty();
         }
-        return Optional.of(connectionLoss.back(inProgress));
+        return Optional.of(connectionLoss.afterReconnect(inProgress));
     }
 
     /**
@@ -448,7 +448,7 @@ final class ModuleCallRun<A extends Record, S> {
             }
             if (!reported) {
                 reported = true;
-                context.tell(
+                context.emit(
                         new Event.Progress(
                                 context.now(),
                                 place,
@@ -461,11 +461,11 @@ final class ModuleCallRun<A extends Record, S> {
         }
     }
 
-    private void done(Value.Fields given) {
+    private void done(Value.MapValue given) {
         SequencedMap<String, Value> all = new LinkedHashMap<>();
         call.done().ifPresent(d -> all.putAll(d.fields()));
         all.putAll(given.fields());
-        call = call.done(new Value.Fields(all));
+        call = call.done(new Value.MapValue(all));
     }
 
     private AttemptResult verify() throws InterruptedException {

@@ -46,7 +46,7 @@ public final class PlanRunner {
             RunSettings settings) {
         EventLog log = new EventLog(journal, listener);
         // Flush pending events first, so that a prompt appears below them.
-        Prompter prompt = settings.prompt().after(log::settle);
+        Prompter prompt = settings.prompt().beforeEachPrompt(log::flush);
         HostAliases machines = new HostAliases(hosts);
         this.context =
                 new RunContext(
@@ -59,7 +59,7 @@ public final class PlanRunner {
                         new Parallel(settings.forks()),
                         log,
                         new StopRequest(),
-                        new BackgroundTasks(settings.time(), log::tell),
+                        new BackgroundTasks(settings.time(), log::emit),
                         new SharedPrompts(prompt),
                         new DisruptionMutex(),
                         new DelegatedTaskLocks(),
@@ -91,10 +91,10 @@ public final class PlanRunner {
                     return end.get();
                 } catch (InterruptedException interrupt) {
                     if (!interrupted) {
-                        context.tell(new Event.StopRequested(context.now()));
+                        context.emit(new Event.StopRequested(context.now()));
                     }
                     interrupted = true;
-                    context.stop().wish();
+                    context.stop().request();
                 }
             }
         } catch (ExecutionException e) {
@@ -103,7 +103,7 @@ public final class PlanRunner {
                             + context.log().journal().file(),
                     e.getCause());
         } finally {
-            context.log().settle();
+            context.log().flush();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -111,7 +111,7 @@ public final class PlanRunner {
     }
 
     /** Returns a status line for each background task, by task name. */
-    public Map<String, String> besides() {
+    public Map<String, String> backgroundStatus() {
         return context.background().lines();
     }
 
@@ -119,7 +119,7 @@ public final class PlanRunner {
      * Returns a line for each change that is started but neither finished nor rolled back, for
      * callers that exit before the run ends.
      */
-    public List<String> halfDone() {
+    public List<String> unfinishedChanges() {
         return masked(context.state().unfinished());
     }
 
@@ -131,7 +131,7 @@ public final class PlanRunner {
         TimeSource.Stopwatch watch = context.time().stopwatch();
         List<Play> plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         hosts(plan).forEach(context.changes()::open);
-        context.tell(
+        context.emit(
                 new Event.RunStarted(
                         context.now(),
                         context.settings().run(),
@@ -153,7 +153,7 @@ public final class PlanRunner {
                         failure,
                         failure.map(f -> nextCommands(plan, f)).orElse(List.of()),
                         watch.elapsed());
-        context.tell(ended);
+        context.emit(ended);
         return ended;
     }
 
@@ -183,7 +183,7 @@ public final class PlanRunner {
         List<Play> startedPlays = new ArrayList<>();
         Optional<Failure> failure = runPlays(plan, playbooks, plays, startedPlays);
         try {
-            new BackupCleanup(context).tidy(hosts(plan));
+            new BackupCleanup(context).removeBackups(hosts(plan));
         } catch (InterruptedException stopped) {
             // The user asked to stop: leave the backups rather than delay the exit.
         }
@@ -204,7 +204,7 @@ public final class PlanRunner {
         if (authorAdvice.isPresent()) {
             help.add(authorAdvice.get());
         } else if (failure.kind() == Failure.Kind.PUT_BACK) {
-            help.set(0, HostFailure.goOn(failure.help()));
+            help.set(0, HostFailure.withRerunAdvice(failure.help()));
         }
         help.add(context.state().missed().help(context.settings().secrets()::mask));
         return failure.help(
@@ -227,7 +227,7 @@ public final class PlanRunner {
                     return Optional.of(failure(failures));
                 }
             }
-            List<HostFailure> ended = new StartedServicesCheck(context).ended(hosts(plan));
+            List<HostFailure> ended = new StartedServicesCheck(context).findCrashed(hosts(plan));
             return ended.isEmpty() ? Optional.empty() : Optional.of(failure(ended));
         } catch (Failure failure) {
             return Optional.of(context.settings().secrets().mask(failure));
@@ -241,12 +241,12 @@ public final class PlanRunner {
                 .map(HostFailure::failure)
                 .filter(f -> failures.size() == 1 && f.kind() == Failure.Kind.INTERRUPTED)
                 .findFirst()
-                .orElseGet(() -> HostFailure.together(failures, context.state().isChanged()));
+                .orElseGet(() -> HostFailure.combine(failures, context.state().isChanged()));
     }
 
     private Failure interrupted() {
         List<String> partly = context.state().hosts(Event.HostStatus.PARTLY);
-        List<String> done = masked(context.changes().unsettled());
+        List<String> done = masked(context.changes().uncommitted());
         return Failure.of(Failure.Kind.INTERRUPTED, "stopped on request")
                 .why(
                         partly.isEmpty()
@@ -267,7 +267,7 @@ public final class PlanRunner {
             throw Failure.of(Failure.Kind.REFUSED, "the plan is blocked")
                     .help("fix the problems marked with x in the plan, then plan again");
         }
-        if (!context.settings().prompt().somebody()) {
+        if (!context.settings().prompt().isInteractive()) {
             checkNoPrompts(plan, plays);
         }
     }
@@ -307,37 +307,37 @@ public final class PlanRunner {
     private void clear(String host) throws Failure, InterruptedException {
         List<String> ended = context.hosts().clear(host);
         if (!ended.isEmpty()) {
-            context.tell(new Event.LeftoversStopped(context.now(), host, ended));
+            context.emit(new Event.LeftoversStopped(context.now(), host, ended));
         }
     }
 
     /** A step that must succeed on all hosts before any of them is changed. */
-    private interface Before {
+    private interface SetupStep {
         void on(String host) throws Failure, InterruptedException;
     }
 
-    private void each(List<String> hosts, Before step) throws Failure, InterruptedException {
+    private void each(List<String> hosts, SetupStep step) throws Failure, InterruptedException {
         List<HostFailure> failures = new ArrayList<>();
         for (HostResult end : context.parallel().each(hosts, host -> end(host, step))) {
             if (end instanceof HostResult.Failed(String host, Failure failure)) {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                    context.tell(new Event.HostLost(context.now(), host, failure));
+                    context.emit(new Event.HostLost(context.now(), host, failure));
                 }
                 failures.add(new HostFailure(host, failure, Optional.empty(), false));
             }
         }
         context.stop().check();
         if (!failures.isEmpty()) {
-            throw HostFailure.together(failures, false);
+            throw HostFailure.combine(failures, false);
         }
     }
 
-    private HostResult end(String host, Before step) {
+    private HostResult end(String host, SetupStep step) {
         try {
             return context.stop()
-                    .breakable(() -> {
+                    .interruptibly(() -> {
                         step.on(host);
-                        return new HostResult.Well();
+                        return new HostResult.Succeeded();
                     });
         } catch (Failure failure) {
             return new HostResult.Failed(host, failure);

@@ -46,7 +46,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
             case GuardVerdict.Denied denied -> denied;
             case GuardVerdict.Allowed own -> {
                 evidence.putAll(own.seen().fields());
-                yield new GuardVerdict.Allowed(new Value.Fields(evidence));
+                yield new GuardVerdict.Allowed(new Value.MapValue(evidence));
             }
         };
     }
@@ -54,15 +54,15 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
     private Optional<GuardVerdict> denied(Task task, SequencedMap<String, Value> evidence)
             throws Failure, InterruptedException {
         Host host = context.host(place.host());
-        for (CallResolver.Turn iteration :
-                context.calls().turns(play, task, host, context.values().seen(host.name()))) {
-            CallResolution resolution = iteration.prepare(context.values().seen(host.name()));
+        for (CallResolver.Iteration iteration :
+                context.calls().iterations(play, task, host, context.values().bindings(host.name()))) {
+            CallResolution resolution = iteration.prepare(context.values().bindings(host.name()));
             Optional<String> why =
                     switch (resolution) {
                         case CallResolution.Skipped _ -> Optional.empty();
                         case CallResolution.Later(var names) ->
                                 Optional.of("undefined on this host: " + String.join(", ", names));
-                        case CallResolution.Wrong(var diagnostic) ->
+                        case CallResolution.Invalid(var diagnostic) ->
                                 Optional.of(diagnostic.title());
                         case CallResolution.Ready<?, ?> ready -> check(ready, task, evidence);
                     };
@@ -75,7 +75,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
                         new GuardVerdict.Denied(
                                 "the play's guard \"" + title + "\" fails: " + why.get(),
                                 "wait until it succeeds",
-                                new Value.Fields(evidence)));
+                                new Value.MapValue(evidence)));
             }
         }
         return Optional.empty();
@@ -111,7 +111,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
                                             .map(Act::line)
                                             .collect(Collectors.joining("; ")));
             case Change.None<S> _ -> {
-                Value.Fields result = RegisteredResultBuilder.of(module.result(state, call), false);
+                Value.MapValue result = RegisteredResultBuilder.of(module.result(state, call), false);
                 task.register().ifPresent(name -> context.values().put(place.host(), name, result));
                 evidence.put(ready.title(), new Value.Text("passes"));
                 yield Optional.empty();

@@ -45,7 +45,7 @@ record PlayGuards(
         for (AffectedMember member : members) {
             try {
                 if (context.stop()
-                        .breakable(() ->
+                        .interruptibly(() ->
                                 member.member()
                                         .isLeader(
                                                 host(
@@ -104,11 +104,11 @@ record PlayGuards(
         for (Map.Entry<String, String> cluster : hostByCluster.entrySet()) {
             locks.add(
                     context.disruptionLocks()
-                            .take(
+                            .acquire(
                                     cluster.getKey(),
                                     cluster.getValue(),
                                     text ->
-                                            context.tell(
+                                            context.emit(
                                                     new Event.Progress(
                                                             context.now(), place, text))));
         }

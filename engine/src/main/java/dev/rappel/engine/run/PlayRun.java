@@ -49,37 +49,37 @@ final class PlayRun {
     }
 
     /** The result of a partition. */
-    private record PartEnd(List<HostFailure> wrong, boolean stopped) {}
+    private record PartitionResult(List<HostFailure> failures, boolean stopped) {}
 
     List<HostFailure> run() throws InterruptedException {
-        context.tell(
+        context.emit(
                 new Event.PlayStarted(
                         context.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
-        List<PartEnd> results =
+        List<PartitionResult> results =
                 new Parallel(play.strategy().parallel())
                         .each(partitions.names(), this::runPartition);
-        List<HostFailure> wrong = results.stream().flatMap(e -> e.wrong().stream()).toList();
-        if (wrong.isEmpty() && results.stream().anyMatch(PartEnd::stopped)) {
+        List<HostFailure> wrong = results.stream().flatMap(e -> e.failures().stream()).toList();
+        if (wrong.isEmpty() && results.stream().anyMatch(PartitionResult::stopped)) {
             throw new InterruptedException();
         }
         return wrong.isEmpty() ? ended(play.hosts()) : wrong;
     }
 
-    private PartEnd runPartition(String partition) {
+    private PartitionResult runPartition(String partition) {
         try {
             List<HostFailure> wrong = batches(partition);
             if (!wrong.isEmpty()) {
                 failed.set(true);
             }
-            return new PartEnd(wrong, false);
+            return new PartitionResult(wrong, false);
         } catch (Failure undecided) {
             failed.set(true);
             Failure shown = context.settings().secrets().mask(undecided);
-            return new PartEnd(
+            return new PartitionResult(
                     List.of(new HostFailure(name(partition), shown, Optional.empty(), false)),
                     false);
         } catch (InterruptedException stopped) {
-            return new PartEnd(List.of(), true);
+            return new PartitionResult(List.of(), true);
         }
     }
 
@@ -116,7 +116,7 @@ final class PlayRun {
             if (number > 0 && strategy.confirm()) {
                 confirm(batch);
             }
-            earlyUpload.end(batch);
+            earlyUpload.await(batch);
             earlyUpload.begin(nextBatch(order, number, batch.size(), all.size()));
             List<HostFailure> wrong = batch(guards, partition, batch);
             if (!wrong.isEmpty()) {
@@ -150,12 +150,12 @@ final class PlayRun {
     }
 
     private boolean isChanged(String host) {
-        return context.changes().settled(host).stream()
+        return context.changes().committed(host).stream()
                 .anyMatch(change -> change.place().play() == plan.number());
     }
 
     private List<HostFailure> ended(List<String> hosts) throws InterruptedException {
-        return new BatchRun(guards(hosts), hosts).ended();
+        return new BatchRun(guards(hosts), hosts).rollBackCrashedServices();
     }
 
     private PlayGuards guards(List<String> partition) {
@@ -185,7 +185,7 @@ final class PlayRun {
         StrategyHostSorter.Decided decided =
                 context.order().decide(play, remaining, context.values());
         List<String> order = leaderLast.apply(decided, batchSize);
-        context.tell(
+        context.emit(
                 new Event.OrderDecided(
                         context.now(), plan.number(), shown(partition), order, decided.last()));
         return order;
@@ -200,7 +200,7 @@ final class PlayRun {
         int number = batches.getAndIncrement();
         TimeSource.Stopwatch watch = context.time().stopwatch();
         Instant start = context.now();
-        context.tell(new Event.BatchStarted(start, plan.number(), shown(partition), number, hosts));
+        context.emit(new Event.BatchStarted(start, plan.number(), shown(partition), number, hosts));
         List<HostFailure> wrong = List.of();
         boolean succeeded = false;
         try {
@@ -208,7 +208,7 @@ final class PlayRun {
             succeeded = wrong.isEmpty();
         } finally {
             reportBackgroundTasks();
-            context.tell(
+            context.emit(
                     new Event.BatchEnded(
                             context.now(),
                             plan.number(),
@@ -225,7 +225,7 @@ final class PlayRun {
         context.background()
                 .lines()
                 .forEach((name, line) ->
-                        context.tell(
+                        context.emit(
                                 new Event.Progress(
                                         context.now(),
                                         new Event.TaskPlace(plan.number(), 0, 0, "", name),
@@ -235,7 +235,7 @@ final class PlayRun {
     private void confirm(List<String> batch) throws Failure, InterruptedException {
         Optional<String> answer =
                 context.stop()
-                        .breakable(() ->
+                        .interruptibly(() ->
                                 context.settings()
                                         .prompt()
                                         .answer(
@@ -244,7 +244,7 @@ final class PlayRun {
                                                         + "? [y/N]",
                                                 Optional.empty()));
         String reply = answer.orElse("").strip().toLowerCase(java.util.Locale.ROOT);
-        context.tell(new Event.BatchConfirmed(context.now(), plan.number(), batch, isYes(reply)));
+        context.emit(new Event.BatchConfirmed(context.now(), plan.number(), batch, isYes(reply)));
         if (!isYes(reply)) {
             throw Failure.of(
                     Failure.Kind.INTERRUPTED,

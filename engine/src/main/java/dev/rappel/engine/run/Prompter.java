@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Prompts the user at the terminal. */
 public interface Prompter {
     /** Whether a terminal is available. */
-    boolean somebody();
+    boolean isInteractive();
 
     /**
      * @param deadline how long to wait; empty to wait indefinitely
@@ -18,12 +18,12 @@ public interface Prompter {
             throws Failure, InterruptedException;
 
     /** Returns a prompter that runs {@code before} ahead of each prompt. */
-    default Prompter after(Runnable before) {
+    default Prompter beforeEachPrompt(Runnable before) {
         Prompter delegate = this;
         return new Prompter() {
             @Override
-            public boolean somebody() {
-                return delegate.somebody();
+            public boolean isInteractive() {
+                return delegate.isInteractive();
             }
 
             @Override
@@ -36,10 +36,10 @@ public interface Prompter {
     }
 
     /** The prompter for runs without a terminal; every prompt fails. */
-    Prompter NOBODY =
+    Prompter NON_INTERACTIVE =
             new Prompter() {
                 @Override
-                public boolean somebody() {
+                public boolean isInteractive() {
                     return false;
                 }
 

@@ -62,7 +62,7 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
      */
     private Duration remainingTime() {
         Duration now = context.time().monotonic();
-        return context.changes().awaySince(on, now).plus(context.settings().reconnect()).minus(now);
+        return context.changes().unreachableSince(on, now).plus(context.settings().reconnect()).minus(now);
     }
 
     /** Whether the failure is not retryable or the deadline has passed. */
@@ -95,7 +95,7 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
      * @param error the connection error, which may name a jump host instead of the target
      */
     private void reportRetry(Failure error) {
-        context.tell(
+        context.emit(
                 new Event.Progress(
                         context.now(),
                         place,

@@ -30,7 +30,7 @@ final class Rollback {
     private final HostPartitions partitions;
     private final RollbackGuard services = new RollbackGuard();
     private Optional<Failure> journalFailure = Optional.empty();
-    private Optional<Answered> initialApproval = Optional.empty();
+    private Optional<GuardApproval> initialApproval = Optional.empty();
 
     Rollback(RunContext context, HostPartitions partitions) {
         this.context = context;
@@ -62,11 +62,11 @@ final class Rollback {
         journalFailure.ifPresent(why -> tell(changes.getLast(), why));
         List<String> left =
                 changes.stream()
-                        .filter(b -> b.hasFailedItself() && b.undo() instanceof Undo.Impossible)
+                        .filter(b -> b.hasFailed() && b.undo() instanceof Undo.Impossible)
                         .map(b -> b.place().title())
                         .distinct()
                         .toList();
-        context.tell(
+        context.emit(
                 new Event.UndoEnded(context.now(), host, stuck, left, partly, watch.elapsed()));
         return stuck;
     }
@@ -82,11 +82,11 @@ final class Rollback {
         String on = guarded.get().on();
         try (DisruptionMutex.Held lock =
                 context.disruptionLocks()
-                        .take(
-                                partitions.together(on),
+                        .acquire(
+                                partitions.partitionOf(on),
                                 on,
                                 what -> reportProgress(guarded.get(), what))) {
-            lock.sparesAnother();
+            lock.checkNoOtherHostStuck();
             boolean succeeded = false;
             try {
                 // Check before undoing anything, so that a denial cannot leave a partial rollback.
@@ -108,17 +108,17 @@ final class Rollback {
      *
      * @throws Failure of kind STUCK if the guard denies it
      */
-    private Answered ask(StartedChange guarded, int attempt) throws Failure, InterruptedException {
+    private GuardApproval ask(StartedChange guarded, int attempt) throws Failure, InterruptedException {
         TaskHostAccess host = host(guarded);
         GuardVerdictExpiry answer = GuardVerdictExpiry.from(host, attempt, steps(guarded));
-        if (guarded.guardBack(host) instanceof GuardVerdict.Denied denied) {
+        if (guarded.guardUndo(host) instanceof GuardVerdict.Denied denied) {
             throw RollbackGuard.refusal(guarded, denied);
         }
-        return new Answered(guarded, answer);
+        return new GuardApproval(guarded, answer);
     }
 
     /** A guard's approval to undo a change. */
-    private record Answered(StartedChange guarded, GuardVerdictExpiry answer) {}
+    private record GuardApproval(StartedChange guarded, GuardVerdictExpiry expiry) {}
 
     private static List<Step> steps(StartedChange change) {
         return change.undo() instanceof Undo.Steps(var steps, var _, var _) ? steps : List.of();
@@ -143,12 +143,12 @@ final class Rollback {
      * rollback.
      */
     private void keep(Event event) {
-        Optional<Failure> failure = context.log().keepIfPossible(event);
+        Optional<Failure> failure = context.log().tryEmitDurably(event);
         journalFailure = journalFailure.or(() -> failure);
     }
 
     private void tell(StartedChange last, Failure why) {
-        context.tell(
+        context.emit(
                 new Event.Message(
                         context.now(),
                         last.place(),
@@ -157,7 +157,7 @@ final class Rollback {
     }
 
     private void reportProgress(StartedChange change, String what) {
-        context.tell(new Event.Progress(context.now(), change.place(), what));
+        context.emit(new Event.Progress(context.now(), change.place(), what));
     }
 
     private void steps(List<StartedChange> changes) throws Failure, InterruptedException {
@@ -167,7 +167,7 @@ final class Rollback {
                 if (change.isGuarded()) {
                     undoGuarded(change);
                 } else {
-                    take(change, steps(change), services.covers(change) && !change.isFollowed());
+                    runStep(change, steps(change), services.covers(change) && !change.hasFollowUpSteps());
                 }
             } catch (Failure failure) {
                 throw failure.kind() == Failure.Kind.UNREACHABLE
@@ -179,22 +179,22 @@ final class Rollback {
 
     /** Undoes a change that its module's guard had to allow. */
     private void undoGuarded(StartedChange change) throws Failure, InterruptedException {
-        Optional<Answered> first = initialApproval.filter(f -> f.guarded().equals(change));
+        Optional<GuardApproval> first = initialApproval.filter(f -> f.guarded().equals(change));
         whileAllowed(
                 change,
                 steps(change),
                 attempt ->
                         attempt == 1 && first.isPresent()
-                                ? first.get().answer()
-                                : ask(change, attempt).answer());
+                                ? first.get().expiry()
+                                : ask(change, attempt).expiry());
     }
 
     /** Runs steps, checking the service guards first if the steps interrupt a member. */
-    private void take(StartedChange change, List<Step> steps, boolean interrupts)
+    private void runStep(StartedChange change, List<Step> steps, boolean interrupts)
             throws Failure, InterruptedException {
         if (!interrupts) {
             for (Step step : steps) {
-                take(change, step, Optional.empty());
+                runStep(change, step, Optional.empty());
             }
             return;
         }
@@ -222,17 +222,17 @@ final class Rollback {
             GuardVerdictExpiry answer = permission.ask(attempt);
             try {
                 for (Step step : steps) {
-                    take(change, step, Optional.of(answer));
+                    runStep(change, step, Optional.of(answer));
                 }
                 return;
             } catch (Failure failure) {
-                if (!answer.isOld()) {
+                if (!answer.isExpired()) {
                     throw failure;
                 }
-                if (attempt == GuardVerdictExpiry.TRIES) {
+                if (attempt == GuardVerdictExpiry.MAX_ATTEMPTS) {
                     throw answer.tooSlow("rolling back " + change.on());
                 }
-                reportProgress(change, answer.again());
+                reportProgress(change, answer.retryMessage());
             }
         }
     }
@@ -242,7 +242,7 @@ final class Rollback {
         StringBuilder help = new StringBuilder("check ");
         help.append(changes.get(stuck).on()).append(" manually; not rolled back:");
         changes.subList(0, stuck + 1).reversed().forEach(b -> help.append("\n  ").append(b.line()));
-        if (changes.stream().anyMatch(StartedChange::isFollowed)) {
+        if (changes.stream().anyMatch(StartedChange::hasFollowUpSteps)) {
             help.append(
                     "\nthe services that were running before were not restarted: they may depend on these changes");
         }
@@ -259,7 +259,7 @@ final class Rollback {
         for (StartedChange change : changes.reversed()) {
             if (change.undo() instanceof Undo.Steps(var _, var then, var _)) {
                 try {
-                    take(change, then, services.covers(change) && !change.isGuarded());
+                    runStep(change, then, services.covers(change) && !change.isGuarded());
                 } catch (Failure failure) {
                     if (failure.kind() == Failure.Kind.UNREACHABLE) {
                         throw failure;
@@ -286,18 +286,18 @@ final class Rollback {
     }
 
     /** Runs a step. Steps are idempotent, so it is retried once after a lost connection. */
-    private void take(StartedChange change, Step step, Optional<GuardVerdictExpiry> answer)
+    private void runStep(StartedChange change, Step step, Optional<GuardVerdictExpiry> answer)
             throws Failure, InterruptedException {
         keep(new Event.UndoStepStarted(context.now(), change.place(), step));
         // Outside the try block: connecting has its own retries.
         TaskHostAccess host = host(change);
         try (HostAliases.Hold _ = context.machines().take(change.on())) {
-            take(allowed(host, answer), change, step);
+            runStep(allowed(host, answer), change, step);
         } catch (Failure lost) {
             if (lost.kind() != Failure.Kind.UNREACHABLE) {
                 throw lost;
             }
-            take(allowed(host(change), answer), change, step);
+            runStep(allowed(host(change), answer), change, step);
         }
     }
 
@@ -311,7 +311,7 @@ final class Rollback {
     }
 
     /** Runs one rollback step. */
-    static void take(HostAccess host, StartedChange change, Step step)
+    static void runStep(HostAccess host, StartedChange change, Step step)
             throws Failure, InterruptedException {
         ScriptResult reply = StepRunner.run(host, step);
         if (!reply.ok()) {
@@ -319,7 +319,7 @@ final class Rollback {
             throw Failure.of(
                             Failure.Kind.STUCK,
                             "rolling back \"" + change.place().title() + "\" failed")
-                    .why(change.whyNotBack(reply))
+                    .why(change.undoFailure(reply))
                     .evidence(
                             lines.subList(
                                     Math.max(0, lines.size() - MAX_EVIDENCE_LINES), lines.size()));

@@ -71,7 +71,7 @@ final class RollbackGuard implements AutoCloseable {
                 } catch (Failure failure) {
                     // The cluster can spare the member: an election is better than no rollback.
                     guards.context()
-                            .tell(
+                            .emit(
                                     new Event.Progress(
                                             guards.context().now(),
                                             change.place(),

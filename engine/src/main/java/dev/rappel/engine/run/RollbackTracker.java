@@ -28,7 +28,7 @@ final class RollbackTracker {
         Optional<RollbackRecipe> rollback =
                 play.hosts().stream().findFirst().flatMap(host -> advise(play, host));
         if (!rollback.equals(context.state().rollback())) {
-            context.tell(new Event.RollbackChanged(context.now(), rollback));
+            context.emit(new Event.RollbackChanged(context.now(), rollback));
         }
     }
 
@@ -36,7 +36,7 @@ final class RollbackTracker {
         Set<String> modules =
                 play.tasks().stream().map(task -> task.module().name()).collect(Collectors.toSet());
         NameBindings names =
-                play.names().bindings(context.host(host), List.of(), context.values().seen(host));
+                play.names().bindings(context.host(host), List.of(), context.values().bindings(host));
         return advisors.stream()
                 .flatMap(advisor -> advisor.advise(modules, name -> value(names, name)).stream())
                 .findFirst();

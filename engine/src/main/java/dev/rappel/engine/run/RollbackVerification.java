@@ -12,21 +12,21 @@ import java.util.SequencedSet;
 /**
  * Verifies that a rollback has restored the host's previous state.
  *
- * @param begun the changes that were rolled back, oldest first
- * @param serves whether the previously running services were restarted
+ * @param changes the changes that were rolled back, oldest first
+ * @param servicesRestarted whether the previously running services were restarted
  */
-record RollbackVerification(List<StartedChange> begun, boolean serves) {
+record RollbackVerification(List<StartedChange> changes, boolean servicesRestarted) {
     List<Failure> all() throws InterruptedException {
         List<Failure> found = new ArrayList<>();
         List<StartedChange> earlier = new ArrayList<>();
-        for (StartedChange change : begun) {
+        for (StartedChange change : changes) {
             if (!(change.undo() instanceof Undo.Steps(var steps, var _, var _))) {
                 continue;
             }
             // A successful service restart verifies its own change, and a change without steps had
             // nothing to roll
             // back.
-            if (!change.isFollowed() && !steps.isEmpty()) {
+            if (!change.hasFollowUpSteps() && !steps.isEmpty()) {
                 differs(change, earlier).map(why -> different(change, why)).ifPresent(found::add);
             }
             earlier.add(change);
@@ -54,7 +54,7 @@ record RollbackVerification(List<StartedChange> begun, boolean serves) {
      * running.
      */
     private Failure different(StartedChange change, String why) {
-        boolean restarted = serves && begun.stream().anyMatch(StartedChange::isFollowed);
+        boolean restarted = servicesRestarted && changes.stream().anyMatch(StartedChange::hasFollowUpSteps);
         return Failure.of(
                         Failure.Kind.STUCK,
                         "\""
@@ -69,8 +69,8 @@ record RollbackVerification(List<StartedChange> begun, boolean serves) {
     private Optional<Failure> impossible() {
         // List each completed irreversible change once; a failed one is already reported.
         SequencedSet<String> irreversible = new LinkedHashSet<>();
-        for (StartedChange change : begun) {
-            if (change.undo() instanceof Undo.Impossible(String why) && !change.hasFailedItself()) {
+        for (StartedChange change : changes) {
+            if (change.undo() instanceof Undo.Impossible(String why) && !change.hasFailed()) {
                 irreversible.add("\"" + change.place().title() + "\": " + why);
             }
         }

@@ -48,18 +48,18 @@ record RunContext(
         return log.state();
     }
 
-    void tell(Event event) {
-        log.tell(event);
+    void emit(Event event) {
+        log.emit(event);
     }
 
     /** Emits an event and returns once it is on disk. */
-    void keep(Event event) throws Failure {
-        log.keep(event);
+    void emitDurably(Event event) throws Failure {
+        log.emitDurably(event);
     }
 
     /** Reports that a change is kept although its host is rolled back. */
-    void stays(StartedChange change, String why) {
+    void reportKept(StartedChange change, String why) {
         String text = why + " and is kept: " + change.line();
-        tell(new Event.Message(now(), change.place(), settings.secrets().mask(text), 0));
+        emit(new Event.Message(now(), change.place(), settings.secrets().mask(text), 0));
     }
 }

@@ -48,7 +48,7 @@ final class SharedPrompts {
     }
 
     /** Begins a batch of these hosts. */
-    synchronized void together(List<String> hosts) {
+    synchronized void beginBatch(List<String> hosts) {
         List<SharedQuestion> batch = new ArrayList<>();
         hosts.forEach(host -> batches.put(host, batch));
     }

@@ -34,7 +34,7 @@ final class SoakTime {
 
     /** Returns the hosts that became unreachable; empty if all still respond. */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
-        context.tell(new Event.SoakStarted(context.now(), play, time));
+        context.emit(new Event.SoakStarted(context.now(), play, time));
         for (Duration remaining = time;
                 remaining.isPositive();
                 remaining = remaining.minus(PROBE_INTERVAL)) {
@@ -42,7 +42,7 @@ final class SoakTime {
             Duration next = remaining.compareTo(PROBE_INTERVAL) < 0 ? remaining : PROBE_INTERVAL;
             List<HostFailure> lost =
                     context.stop()
-                            .breakable(() -> {
+                            .interruptibly(() -> {
                                 context.time().pause(next);
                                 return lost(batch, first);
                             });
@@ -77,12 +77,12 @@ final class SoakTime {
     }
 
     /** A liveness probe. */
-    private interface Sign {
+    private interface Probe {
         void of(String host) throws Failure, InterruptedException;
     }
 
     private static Optional<HostFailure> lost(
-            String host, String symptom, Optional<String> help, Sign probe)
+            String host, String symptom, Optional<String> help, Probe probe)
             throws InterruptedException {
         try {
             try {
@@ -111,6 +111,6 @@ final class SoakTime {
 
     private void tell(HostFailure lost) {
         context.changes().close(lost.host());
-        context.tell(new Event.HostLost(context.now(), lost.host(), lost.failure()));
+        context.emit(new Event.HostLost(context.now(), lost.host(), lost.failure()));
     }
 }

@@ -28,7 +28,7 @@ final class StartedChange {
     private final Recheck recheck;
     private final List<Act> acts = new ArrayList<>();
     private volatile Optional<Started> started = Optional.empty();
-    private volatile boolean failedItself;
+    private volatile boolean markFailed;
     private volatile boolean lost;
     private volatile boolean guarded;
     private volatile boolean memberReturned;
@@ -73,13 +73,13 @@ final class StartedChange {
     }
 
     /** Checks whether the host may be interrupted again to undo this change. */
-    GuardVerdict guardBack(HostAccess host) throws Failure, InterruptedException {
-        return ready.guardBack(host, interrupted().orElseThrow());
+    GuardVerdict guardUndo(HostAccess host) throws Failure, InterruptedException {
+        return ready.guardUndo(host, interrupted().orElseThrow());
     }
 
     /** Explains why one of its rollback scripts failed. */
-    String whyNotBack(ScriptResult reply) {
-        return ready.whyNotBack(reply);
+    String undoFailure(ScriptResult reply) {
+        return ready.undoFailure(reply);
     }
 
     /** Returns the disruptive act; empty if it has not started. */
@@ -113,11 +113,11 @@ final class StartedChange {
      *
      * @param name such as {@code process 812}
      */
-    record Started(String name, Look look) {}
+    record Started(String name, ProcessQuery query) {}
 
     /** Queries which process is running now. */
     @FunctionalInterface
-    interface Look {
+    interface ProcessQuery {
         Running now() throws Failure, InterruptedException;
     }
 
@@ -130,12 +130,12 @@ final class StartedChange {
     record Running(Optional<String> name, Optional<Failure> why) {}
 
     /** Marks this change as the one that failed. */
-    void failedItself() {
-        failedItself = true;
+    void markFailed() {
+        markFailed = true;
     }
 
-    boolean hasFailedItself() {
-        return failedItself;
+    boolean hasFailed() {
+        return markFailed;
     }
 
     /** Records that the host became unreachable during this change, so its progress is unknown. */
@@ -191,7 +191,7 @@ final class StartedChange {
     }
 
     /** Whether its rollback has follow-up steps, such as restarting a service. */
-    boolean isFollowed() {
+    boolean hasFollowUpSteps() {
         return undo instanceof Undo.Steps(var _, var then, var _) && !then.isEmpty();
     }
 

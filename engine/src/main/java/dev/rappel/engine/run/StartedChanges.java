@@ -11,14 +11,14 @@ import java.util.Map;
 
 /** Tracks the changes that a run has started on each host, for rollback. Thread-safe. */
 final class StartedChanges {
-    private static final class Page {
+    private static final class HostChanges {
         private final List<StartedChange> begun = new ArrayList<>();
         private final List<StartedChange> settled = new ArrayList<>();
         private final List<CallResolution.Ready<?, ?>> found = new ArrayList<>();
     }
 
     private final HostAliases machines;
-    private final Map<String, Page> byHost = new LinkedHashMap<>();
+    private final Map<String, HostChanges> byHost = new LinkedHashMap<>();
     private final Map<String, List<StartedChange>> byMachine = new HashMap<>();
     private final Map<String, Duration> unreachableSince = new HashMap<>();
 
@@ -28,11 +28,11 @@ final class StartedChanges {
 
     /** Registers a host; hosts are reported in registration order. */
     synchronized void open(String host) {
-        byHost.computeIfAbsent(host, _ -> new Page());
+        byHost.computeIfAbsent(host, _ -> new HostChanges());
     }
 
-    private Page entryOf(String host) {
-        return byHost.computeIfAbsent(host, _ -> new Page());
+    private HostChanges entryOf(String host) {
+        return byHost.computeIfAbsent(host, _ -> new HostChanges());
     }
 
     /** Records a change that must be rolled back if this host fails. */
@@ -52,7 +52,7 @@ final class StartedChanges {
      *
      * @param now the time to record if there is none yet
      */
-    synchronized Duration awaySince(String on, Duration now) {
+    synchronized Duration unreachableSince(String on, Duration now) {
         return unreachableSince.computeIfAbsent(on, _ -> now);
     }
 
@@ -71,7 +71,7 @@ final class StartedChanges {
     }
 
     /** Returns a line for each change on a host that has not finished. */
-    synchronized List<String> unsettled() {
+    synchronized List<String> uncommitted() {
         List<String> lines = new ArrayList<>();
         byHost.forEach(
                 (host, entry) -> entry.begun.forEach(b -> lines.add(host + "  " + b.line())));
@@ -91,31 +91,31 @@ final class StartedChanges {
      *
      * @return the changes of other hosts that are committed too, because this host relies on them
      */
-    synchronized List<StartedChange> settle(String host) {
-        Page entry = entryOf(host);
-        settle(entry, List.copyOf(entry.begun));
+    synchronized List<StartedChange> commit(String host) {
+        HostChanges entry = entryOf(host);
+        commit(entry, List.copyOf(entry.begun));
         List<StartedChange> needed = new ArrayList<>();
-        for (Page other : byHost.values()) {
+        for (HostChanges other : byHost.values()) {
             List<StartedChange> kept =
                     other.begun.stream()
                             .filter(b ->
                                     entry.found.stream().anyMatch(f -> b.isWantedBy(f, machines)))
                             .toList();
-            settle(other, kept);
+            commit(other, kept);
             needed.addAll(kept);
         }
         entry.found.clear();
         return needed;
     }
 
-    private static void settle(Page entry, List<StartedChange> begun) {
+    private static void commit(HostChanges entry, List<StartedChange> begun) {
         entry.settled.addAll(begun);
         entry.begun.removeAll(begun);
     }
 
     /** Makes the changes of a play on this host subject to rollback again. */
     synchronized void reopen(String host, int play) {
-        Page entry = entryOf(host);
+        HostChanges entry = entryOf(host);
         List<StartedChange> reopened =
                 entry.settled.stream().filter(b -> b.place().play() == play).toList();
         entry.settled.removeAll(reopened);
@@ -129,14 +129,14 @@ final class StartedChanges {
     synchronized List<StartedChange> done(String on) {
         return byMachine.getOrDefault(machines.of(on), List.of()).stream()
                 .filter(b -> {
-                    Page entry = entryOf(b.place().host());
+                    HostChanges entry = entryOf(b.place().host());
                     return entry.begun.contains(b) || entry.settled.contains(b);
                 })
                 .toList();
     }
 
     /** Returns this host's committed changes, oldest first. */
-    synchronized List<StartedChange> settled(String host) {
+    synchronized List<StartedChange> committed(String host) {
         return List.copyOf(entryOf(host).settled);
     }
 

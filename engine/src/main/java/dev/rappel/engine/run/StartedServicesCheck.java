@@ -74,10 +74,10 @@ record StartedServicesCheck(RunContext context) {
             throws InterruptedException {
         try {
             Optional<StartedChange.Started> now =
-                    before.look()
+                    before.query()
                             .now()
                             .name()
-                            .map(name -> new StartedChange.Started(name, before.look()));
+                            .map(name -> new StartedChange.Started(name, before.query()));
             return mayBeStopped ? now : now.or(change::started);
         } catch (Failure failure) {
             return mayBeStopped ? Optional.empty() : Optional.of(before);
@@ -85,11 +85,11 @@ record StartedServicesCheck(RunContext context) {
     }
 
     /** Returns the first failure of each host on which a process started by a task has exited. */
-    List<HostFailure> ended(List<String> hosts) throws InterruptedException {
+    List<HostFailure> findCrashed(List<String> hosts) throws InterruptedException {
         List<HostFailure> failures = new ArrayList<>();
         for (HostResult result : context.parallel().each(hosts, this::look)) {
             switch (result) {
-                case HostResult.Well _, HostResult.Deferred _ -> {}
+                case HostResult.Succeeded _, HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> throw new InterruptedException();
                 case HostResult.Failed(String host, Failure failure) ->
                         failures.add(new HostFailure(host, failure, Optional.empty(), false));
@@ -105,26 +105,26 @@ record StartedServicesCheck(RunContext context) {
                     // Checked under that alias.
                     continue;
                 }
-                Optional<Failure> ended = context.stop().breakable(() -> ended(change));
+                Optional<Failure> ended = context.stop().interruptibly(() -> findCrashed(change));
                 if (ended.isPresent()) {
                     Failure masked = context.settings().secrets().mask(ended.get());
-                    context.tell(new Event.TaskFailed(context.now(), change.place(), masked));
+                    context.emit(new Event.TaskFailed(context.now(), change.place(), masked));
                     return new HostResult.Failed(change.place().host(), masked);
                 }
             }
-            return new HostResult.Well();
+            return new HostResult.Succeeded();
         } catch (InterruptedException stopped) {
             return new HostResult.Stopped();
         }
     }
 
-    private static Optional<Failure> ended(StartedChange change) throws InterruptedException {
+    private static Optional<Failure> findCrashed(StartedChange change) throws InterruptedException {
         if (change.started().isEmpty()) {
             return Optional.empty();
         }
         StartedChange.Started original = change.started().get();
         try {
-            StartedChange.Running now = original.look().now();
+            StartedChange.Running now = original.query().now();
             if (now.name().equals(Optional.of(original.name()))) {
                 return Optional.empty();
             }

@@ -17,18 +17,18 @@ final class StopRequest {
         T end() throws F, InterruptedException;
     }
 
-    synchronized void wish() {
+    synchronized void request() {
         requested = true;
         interruptible.forEach(Thread::interrupt);
     }
 
-    synchronized boolean wished() {
+    synchronized boolean isRequested() {
         return requested;
     }
 
     /** Throws if a stop was requested; call this before starting new work. */
     void check() throws InterruptedException {
-        if (wished()) {
+        if (isRequested()) {
             throw new InterruptedException("stopped on request");
         }
     }
@@ -38,7 +38,7 @@ final class StopRequest {
      *
      * @throws InterruptedException if a stop is requested
      */
-    <T, F extends Exception> T breakable(Wait<T, F> wait) throws F, InterruptedException {
+    <T, F extends Exception> T interruptibly(Wait<T, F> wait) throws F, InterruptedException {
         synchronized (this) {
             check();
             interruptible.add(Thread.currentThread());

@@ -24,7 +24,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     private TaskHostAccess(
             HostAccess host,
-            Together peers,
+            Peers peers,
             RunContext context,
             Event.TaskPlace place,
             Optional<GuardVerdictExpiry> expiry,
@@ -50,7 +50,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
                         : context.hosts().to(on, rights),
                 () ->
                         HostAccessWithPeers.partitionHosts(
-                                context.hosts(), partitions.together(on), rights),
+                                context.hosts(), partitions.partitionOf(on), rights),
                 context,
                 place,
                 Optional.empty(),
@@ -88,7 +88,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public void reportProgress(String what) {
-        context.tell(
+        context.emit(
                 new Event.Progress(context.now(), place, context.settings().secrets().mask(what)));
     }
 

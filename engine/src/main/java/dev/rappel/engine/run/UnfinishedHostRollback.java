@@ -18,19 +18,19 @@ import java.util.Optional;
 record UnfinishedHostRollback(RunContext context, HostPartitions parts, String host, int task) {
 
     /** Whether the host was rolled back, and the failure if its rollback failed. */
-    record End(boolean putBack, Optional<HostFailure> wrong) {}
+    record Result(boolean rolledBack, Optional<HostFailure> failure) {}
 
-    End putBack(HostFailure failed) {
+    Result rollBack(HostFailure failed) {
         List<StartedChange> all = context.changes().begun(host);
         List<StartedChange> unguarded = all.subList(afterGuards(all), all.size());
         // An irreversible change of the failed task is excluded, as it is on the failed host.
         List<StartedChange> kept =
-                unguarded.stream().filter(b -> isFinal(b) && isOfTask(b)).toList();
+                unguarded.stream().filter(b -> isIrreversible(b) && isOfTask(b)).toList();
         List<StartedChange> toUndo = unguarded.stream().filter(b -> !kept.contains(b)).toList();
         if (toUndo.isEmpty()
-                || (unguarded.stream().anyMatch(UnfinishedHostRollback::isFinal)
+                || (unguarded.stream().anyMatch(UnfinishedHostRollback::isIrreversible)
                         && unguarded.stream().noneMatch(UnfinishedHostRollback::interrupted))) {
-            return new End(false, Optional.empty());
+            return new Result(false, Optional.empty());
         }
         Optional<Failure> stuck =
                 new Rollback(context, parts).undo(host, toUndo, unguarded.size() < all.size());
@@ -40,14 +40,14 @@ record UnfinishedHostRollback(RunContext context, HostPartitions parts, String h
                     Failure.of(
                             Failure.Kind.FAILED,
                             "was partially changed when " + failed.host() + " failed");
-            return new End(
+            return new Result(
                     false,
                     Optional.of(
                             new HostFailure(host, why, Optional.empty(), false)
                                     .stuck(stuck.get(), toUndo)));
         }
-        kept.forEach(b -> context.stays(b, "cannot be rolled back"));
-        return new End(true, Optional.empty());
+        kept.forEach(b -> context.reportKept(b, "cannot be rolled back"));
+        return new Result(true, Optional.empty());
     }
 
     private static int afterGuards(List<StartedChange> all) {
@@ -58,7 +58,7 @@ record UnfinishedHostRollback(RunContext context, HostPartitions parts, String h
         return after;
     }
 
-    private static boolean isFinal(StartedChange change) {
+    private static boolean isIrreversible(StartedChange change) {
         return change.undo() instanceof Undo.Impossible;
     }
 

@@ -27,7 +27,7 @@ final class BashPortRelay {
      */
     private static final String COMMAND =
             "exec "
-                    + ShellEnvironmentReset.WITHOUT
+                    + ShellEnvironmentReset.ENV_PREFIX
                     + " -u BASH_ENV LC_ALL=C bash -c 'exec 2>&1; exec 3<>/dev/tcp/$0/$1 || exit 1; echo; echo $2;"
                     + " exec 2>/dev/null; { cat <&3; kill 0; } & cat >&3; kill 0' ";
 

@@ -10,7 +10,7 @@ final class CertificateValidity {
     private CertificateValidity() {}
 
     /** Returns why the certificate is not currently valid, or empty if it is. */
-    static Optional<String> doubt(Certificate<?> certificate) {
+    static Optional<String> problem(Certificate<?> certificate) {
         Instant now = Instant.now();
         Instant from = certificate.getValidAfter().toInstant();
         Instant until = certificate.getValidBefore().toInstant();
@@ -21,8 +21,8 @@ final class CertificateValidity {
     }
 
     /** Checks a blob that may also be a plain key, which never expires. */
-    static Optional<String> doubt(PublicKeyBlob key) {
-        return read(key).flatMap(CertificateValidity::doubt);
+    static Optional<String> problem(PublicKeyBlob key) {
+        return read(key).flatMap(CertificateValidity::problem);
     }
 
     /** Parses a certificate; returns empty for a plain key or a malformed blob. */

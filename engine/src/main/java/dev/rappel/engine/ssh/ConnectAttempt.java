@@ -75,7 +75,7 @@ final class ConnectAttempt {
     }
 
     /** Returns the host key failure that caused a configured password to be withheld, if any. */
-    Optional<Failure> withheld() {
+    Optional<Failure> passwordWithheld() {
         return target.password().isEmpty()
                 ? Optional.empty()
                 : check.changed()
@@ -145,7 +145,7 @@ final class ConnectAttempt {
             keepAlive(sshClient.getConnection().getKeepAlive());
             stage = Stage.LOGIN;
             greeted.complete(true);
-            if (!login.with(sshClient, keys, password.filter(_ -> !check.doubtful()))) {
+            if (!login.authenticate(sshClient, keys, password.filter(_ -> !check.hasChangedKey()))) {
                 close(sshClient);
                 done.complete(Optional.empty());
                 return;
@@ -157,8 +157,8 @@ final class ConnectAttempt {
                             sshClient,
                             route.jump(),
                             tunnel,
-                            check.doubtful(),
-                            explainer.byHand());
+                            check.hasChangedKey(),
+                            explainer.sshCommand());
             if (!done.complete(Optional.of(connection))) {
                 connection.close();
             }
@@ -242,7 +242,7 @@ final class ConnectAttempt {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        String received = socket instanceof LowLatencySocket direct ? direct.firstWords() : "";
+        String received = socket instanceof LowLatencySocket direct ? direct.greeting() : "";
         List<String> reasons = reasons(error);
         String reason = reasons.get(reasons.size() - 1);
         Failure failure =
@@ -250,12 +250,12 @@ final class ConnectAttempt {
                     case RESOLVING -> explainer.unresolved();
                     case CONNECTING ->
                             route.jump().isPresent()
-                                    ? explainer.notThrough(reason)
+                                    ? explainer.unreachableFromJump(reason)
                                     : connecting(error, reason);
                     case GREETING -> greeting(received, reasons);
                     // The banner may explain it, such as /run/nologin during a shutdown.
                     case LOGIN ->
-                            explainer.broke(reason).evidence(ShellQuoting.lastLines(banner(), 5));
+                            explainer.connectionLost(reason).evidence(ShellQuoting.lastLines(banner(), 5));
                 };
         return failure.cause(error);
     }
@@ -284,9 +284,9 @@ final class ConnectAttempt {
         if (mismatch.isPresent()) {
             return explainer.handshake(mismatch.get());
         } else if (socket instanceof ProxyCommand command) {
-            return explainer.proxyCommand(command.command(), command.complaints());
+            return explainer.proxyCommand(command.command(), command.lastStderrLines());
         } else if (received.contains("SSH-2.0") || received.contains("SSH-1.99")) {
-            return explainer.broke(reasons.get(reasons.size() - 1));
+            return explainer.connectionLost(reasons.get(reasons.size() - 1));
         } else if (received.isEmpty()
                 || received.contains("Not allowed")
                 || received.contains("Exceeded")) {

@@ -35,7 +35,7 @@ record ConnectFailureExplainer(
     }
 
     /** Returns the OpenSSH command that makes the same connection. */
-    String byHand() {
+    String sshCommand() {
         List<String> words = new ArrayList<>(List.of("ssh"));
         for (String argument : arguments) {
             words.add(quoted(argument));
@@ -62,7 +62,7 @@ record ConnectFailureExplainer(
     }
 
     /** The ssh configuration specifies an unsupported route. */
-    Failure notFollowed(String route) {
+    Failure unsupportedRoute(String route) {
         return failure(SshReason.CONFIGURATION)
                 .why("unsupported ssh configuration: " + route)
                 .help("use ProxyJump, or a ProxyCommand without ProxyUseFdpass");
@@ -75,7 +75,7 @@ record ConnectFailureExplainer(
                         "ProxyCommand failed: "
                                 + command
                                 + (stderr.isEmpty() ? "" : ": " + stderr.getLast()))
-                .help("try: " + byHand())
+                .help("try: " + sshCommand())
                 .evidence(stderr);
     }
 
@@ -112,7 +112,7 @@ record ConnectFailureExplainer(
     Failure refused() {
         return failure(SshReason.CONNECTION_REFUSED)
                 .why("connection refused: nothing is listening on port " + settings.port())
-                .help("check that sshd is running on this port (ansible_port); try: " + byHand());
+                .help("check that sshd is running on this port (ansible_port); try: " + sshCommand());
     }
 
     Failure noAnswer(Duration limit) {
@@ -121,7 +121,7 @@ record ConnectFailureExplainer(
                         "no response within "
                                 + seconds(limit)
                                 + ": the host is down, or a firewall is dropping packets")
-                .help("is " + settings.address() + " the right address? Try: " + byHand());
+                .help("is " + settings.address() + " the right address? Try: " + sshCommand());
     }
 
     Failure noRoute(String reason) {
@@ -137,7 +137,7 @@ record ConnectFailureExplainer(
                         "the port is open, but no SSH banner arrived within "
                                 + seconds(limit)
                                 + ": the host is hung or overloaded, or this is not an SSH server")
-                .help("check the host's console; try: " + byHand());
+                .help("check the host's console; try: " + sshCommand());
     }
 
     Failure slowLogin(Duration limit) {
@@ -145,7 +145,7 @@ record ConnectFailureExplainer(
                 .why("authentication did not complete within " + seconds(limit))
                 .help(
                         "the agent may be waiting for a confirmation, or the host for DNS; try: "
-                                + byHand());
+                                + sshCommand());
     }
 
     /** The server closed the connection before sending its SSH banner. */
@@ -173,16 +173,16 @@ record ConnectFailureExplainer(
                 .orElseGet(() ->
                         failure(SshReason.HANDSHAKE)
                                 .why("the SSH handshake failed: " + reason)
-                                .help("try: " + byHand()));
+                                .help("try: " + sshCommand()));
     }
 
-    Failure broke(String reason) {
+    Failure connectionLost(String reason) {
         return failure(SshReason.CONNECTION_CLOSED)
                 .why("the connection was lost: " + reason)
-                .help("try: " + byHand());
+                .help("try: " + sshCommand());
     }
 
-    Failure notThrough(String reason) {
+    Failure unreachableFromJump(String reason) {
         return failure(SshReason.NO_ROUTE)
                 .why(jump.orElse("the jump host") + " cannot reach it: " + reason)
                 .help(
@@ -232,7 +232,7 @@ record ConnectFailureExplainer(
                 .why(
                         silentName
                                 + " responded earlier in this run; it is now hung, or the network is down")
-                .help("check the console of " + silentName + "; try: " + silent.byHand())
+                .help("check the console of " + silentName + "; try: " + silent.sshCommand())
                 .cause(cause);
     }
 
@@ -304,7 +304,7 @@ record ConnectFailureExplainer(
         if (jump.isPresent()
                 || settings.hostKeyAlias().isPresent()
                 || settings.userKnownHosts().isEmpty()) {
-            return byHand() + " once, and answer yes";
+            return sshCommand() + " once, and answer yes";
         }
         return "ssh-keyscan -t "
                 + shortType(presented)
@@ -327,7 +327,7 @@ record ConnectFailureExplainer(
     Failure unchecked(Failure cause) {
         return failure(SshReason.HOST_KEY)
                 .why("its host key cannot be verified: " + cause.what() + "; " + cause.why())
-                .help("try: " + byHand())
+                .help("try: " + sshCommand())
                 .cause(cause);
     }
 
@@ -430,7 +430,7 @@ record ConnectFailureExplainer(
         return keys.offered().stream()
                 .filter(c -> tried.contains(c.name()))
                 .flatMap(c ->
-                        CertificateValidity.doubt(c.shown()).map(d -> c.name() + ": " + d).stream())
+                        CertificateValidity.problem(c.publicKey()).map(d -> c.name() + ": " + d).stream())
                 .toList();
     }
 
@@ -442,12 +442,12 @@ record ConnectFailureExplainer(
         Optional<Path> device =
                 existing.stream()
                         .filter(f -> !tried.contains(f.toString()))
-                        .filter(PrivateKeyFiles::isOfSecurityKey)
+                        .filter(PrivateKeyFiles::isSecurityKey)
                         .findFirst();
         if (device.isPresent()) {
             return "ssh-add " + quoted(device.get().toString());
         }
-        Optional<Path> key = existing.stream().filter(f -> !keys.objectsTo(f)).findFirst();
+        Optional<Path> key = existing.stream().filter(f -> !keys.isUnusable(f)).findFirst();
         if (key.isEmpty() && !existing.isEmpty()) {
             return "fix "
                     + existing.getFirst()

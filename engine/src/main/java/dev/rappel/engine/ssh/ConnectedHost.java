@@ -42,13 +42,13 @@ final class ConnectedHost implements HostAccess {
         return switch (script.impact()) {
             case Script.Impact.None _ -> reply(script);
             case Script.Impact.Shared shared ->
-                    hostConnection.answers().of(runAs, shared, () -> reply(script));
+                    hostConnection.observations().of(runAs, shared, () -> reply(script));
             case Script.Impact.Any _ -> {
-                hostConnection.answers().forget();
+                hostConnection.observations().invalidate();
                 try {
                     yield reply(script);
                 } finally {
-                    hostConnection.answers().forget();
+                    hostConnection.observations().invalidate();
                 }
             }
         };
@@ -59,12 +59,12 @@ final class ConnectedHost implements HostAccess {
             throws Failure, InterruptedException {
         if (!scripts.isEmpty()) {
             hostConnection.run(
-                    runAs, scripts, RemoteShell.MOST, output -> replies.accept(reply(output)));
+                    runAs, scripts, RemoteShell.MAX_OUTPUT_BYTES, output -> replies.accept(reply(output)));
         }
     }
 
     private ScriptResult reply(Script script) throws Failure, InterruptedException {
-        return reply(hostConnection.run(runAs, script, RemoteShell.MOST));
+        return reply(hostConnection.run(runAs, script, RemoteShell.MAX_OUTPUT_BYTES));
     }
 
     private static ScriptResult reply(ScriptOutput output) {
@@ -73,11 +73,11 @@ final class ConnectedHost implements HostAccess {
 
     @Override
     public void upload(Upload upload) throws Failure, InterruptedException {
-        hostConnection.answers().forget();
+        hostConnection.observations().invalidate();
         try {
             new FileUpload(hostConnection, runAs, upload, priority).run();
         } finally {
-            hostConnection.answers().forget();
+            hostConnection.observations().invalidate();
         }
     }
 
@@ -96,8 +96,8 @@ final class ConnectedHost implements HostAccess {
                                 "exec head -c \"$2\" -- \"$1\"",
                                 READ_TIMEOUT,
                                 new Value.Text(path),
-                                new Value.Whole(limit + 1)),
-                        (int) Math.max(RemoteShell.MOST, limit + 1));
+                                new Value.Int(limit + 1)),
+                        (int) Math.max(RemoteShell.MAX_OUTPUT_BYTES, limit + 1));
         if (output.status() == 0) {
             if (output.out().length > limit) {
                 throw readFailure(path).why("it exceeds the limit of %d bytes".formatted(limit));
@@ -123,6 +123,6 @@ final class ConnectedHost implements HostAccess {
 
     @Override
     public ConnectionCache connectionCache() {
-        return hostConnection.kept(runAs);
+        return hostConnection.connectionCache(runAs);
     }
 }

@@ -57,7 +57,7 @@ record ControlMasterConnection(List<String> arguments, String host) {
     }
 
     /** Returns a proxy command to the next hop; it never prompts. */
-    String leadTo(SshSettings next) {
+    String proxyCommandTo(SshSettings next) {
         List<String> command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
         command.addAll(arguments);
         command.addAll(List.of("-W", "[" + next.address() + "]:" + next.port(), "--", host));

@@ -12,7 +12,7 @@ final class FileInstallScript {
      * Exits with 10 unless the file already has the right content; otherwise fixes its mode and
      * owner.
      */
-    static final String THERE =
+    static final String CHECK_EXISTING =
             HostFileDigest.SCRIPT
                     + """
                     # Whether the file is there already
@@ -103,7 +103,7 @@ final class FileInstallScript {
     // guarantees integrity, and the sender withholds the last chunk until it has verified that the
     // local
     // file still matches the hash.
-    static final String RECEIVED =
+    static final String FROM_STDIN =
             ShellProcessId.NAME_ITSELF
                     + PLACE
                     + """
@@ -112,7 +112,7 @@ final class FileInstallScript {
                     """;
 
     /** Takes the content as $7. */
-    static final String GIVEN =
+    static final String FROM_ARGUMENT =
             "# Puts a small file in place\n"
                     + PLACE
                     + """

@@ -70,12 +70,12 @@ final class FileUpload {
                             size <= MAX_INLINE_BYTES
                                     // Shell variables cannot hold NUL.
                                     && ShellQuoting.word(text).indexOf('\0') < 0
-                                    && install(FileInstallScript.GIVEN, text);
+                                    && install(FileInstallScript.FROM_ARGUMENT, text);
                     case FileContent.Local(var _, var _, var size) ->
-                            size > Upload.LARGE
-                                    && !upload.isEarly()
+                            size > Upload.PREFETCH_THRESHOLD
+                                    && !upload.isPrefetch()
                                     && install(
-                                            FileInstallScript.EARLY, new Value.Text(Upload.EARLY));
+                                            FileInstallScript.EARLY, new Value.Text(Upload.PREFETCH_DIRECTORY));
                 };
         if (!placed) {
             try {
@@ -87,7 +87,7 @@ final class FileUpload {
     }
 
     private boolean isUpToDate() throws Failure, InterruptedException {
-        ScriptOutput check = runScript(FileInstallScript.THERE);
+        ScriptOutput check = runScript(FileInstallScript.CHECK_EXISTING);
         return switch (check.status()) {
             case 0 -> true;
             case EXIT_MISSING -> false;
@@ -129,14 +129,14 @@ final class FileUpload {
                                 new Value.Text(MARKER),
                                 new Value.Text(upload.target()),
                                 new Value.Text(upload.content().sha256()),
-                                new Value.Whole(upload.content().size()),
+                                new Value.Int(upload.content().size()),
                                 new Value.Text(mode),
                                 new Value.Text(upload.owner().orElse(""))));
         Collections.addAll(parameters, more);
         return hostConnection.run(
                 runAs,
                 Script.of(script, SYNC_TIMEOUT, parameters.toArray(Value[]::new)),
-                RemoteShell.MOST);
+                RemoteShell.MAX_OUTPUT_BYTES);
     }
 
     private void send(SshConnection connection, RemoteCommand exec)
@@ -149,7 +149,7 @@ final class FileUpload {
             String line =
                     "/bin/sh -c %s %s %s %s %s %d %s %s || exit\n"
                             .formatted(
-                                    ShellQuoting.quoted(FileInstallScript.RECEIVED),
+                                    ShellQuoting.quoted(FileInstallScript.FROM_STDIN),
                                     ShellProcessId.MARK,
                                     marker,
                                     ShellQuoting.quoted(upload.target()),
@@ -199,13 +199,13 @@ final class FileUpload {
             Thread.currentThread().interrupt();
         } finally {
             if (!gone) {
-                hostConnection.leaves(connection, runAs, process);
+                hostConnection.recordUnfinished(connection, runAs, process);
             }
         }
     }
 
     private void transferWithPriority(RemoteCommand exec) throws Failure, InterruptedException {
-        if (upload.isEarly()) {
+        if (upload.isPrefetch()) {
             transfer(exec);
         } else {
             try (var _ = priority.take()) {
@@ -222,8 +222,8 @@ final class FileUpload {
             while (left > 0
                     && (count = bytes.read(chunk, 0, (int) Math.min(chunk.length, left))) > 0) {
                 left -= count;
-                if (upload.isEarly()) {
-                    priority.give();
+                if (upload.isPrefetch()) {
+                    priority.awaitIdle();
                 }
                 if (left == 0
                         && upload.content() instanceof FileContent.Local(var file, var sha256, _)

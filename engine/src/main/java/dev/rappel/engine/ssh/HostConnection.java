@@ -33,7 +33,7 @@ final class HostConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HostConnection.class);
 
     /** Long enough for a chain of jump hosts; each hop also has its own timeout. */
-    static final Duration CONNECTING = Duration.ofSeconds(60);
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
     /** Timeout for a test login to a host that is already connected. */
     private static final Duration TEST_LOGIN_TIMEOUT = Duration.ofSeconds(20);
@@ -56,10 +56,10 @@ final class HostConnection {
     private boolean closed;
     private final Deque<Unfinished> unfinished = new ConcurrentLinkedDeque<>();
 
-    private final Deque<Taker> uploadShells = new ArrayDeque<>();
+    private final Deque<UploadShell> uploadShells = new ArrayDeque<>();
 
     /** A shell whose stdin is available for upload data. */
-    private record Taker(SshConnection on, RunAs rights, RemoteCommand shell) {}
+    private record UploadShell(SshConnection on, RunAs rights, RemoteCommand shell) {}
 
     /** Pending cleanup of objects that were cached for lost connections. */
     private final Queue<Runnable> pendingCleanup = new ConcurrentLinkedQueue<>();
@@ -87,7 +87,7 @@ final class HostConnection {
 
     /** Returns the live connection, connecting if necessary. */
     SshConnection connection() throws Failure, InterruptedException {
-        return connection(CONNECTING);
+        return connection(CONNECT_TIMEOUT);
     }
 
     /**
@@ -98,7 +98,7 @@ final class HostConnection {
         try {
             SshConnection current = connection;
             if (current != null && current.isAlive()) {
-                if (holder.isPresent() && held != null && !held.holds()) {
+                if (holder.isPresent() && held != null && !held.isHeld()) {
                     // The lock was held through a lost connection to another alias of this machine,
                     // or someone released it
                     // manually.
@@ -118,7 +118,7 @@ final class HostConnection {
             try {
                 current =
                         connector.connect(
-                                target, limit.compareTo(CONNECTING) < 0 ? limit : CONNECTING);
+                                target, limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT);
             } catch (Failure failure) {
                 LOG.debug(
                         "{}: login failed after {} ms: {}",
@@ -131,7 +131,7 @@ final class HostConnection {
             }
             LOG.debug(
                     "{}: {} ms to log in", target.name(), (System.nanoTime() - began) / 1_000_000);
-            current.growsBy(() -> connector.connect(target, CONNECTING));
+            current.allowAdditionalConnections(() -> connector.connect(target, CONNECT_TIMEOUT));
             connection = current;
             if (holder.isPresent()) {
                 // The lock was lost with the old connection; check that no other run has taken it.
@@ -158,7 +158,7 @@ final class HostConnection {
     }
 
     /** Records a script that did not finish and may survive the loss of its connection. */
-    void leaves(SshConnection on, RunAs rights, ShellProcessId process) {
+    void recordUnfinished(SshConnection on, RunAs rights, ShellProcessId process) {
         unfinished.add(new Unfinished(on, rights, process));
     }
 
@@ -181,7 +181,7 @@ final class HostConnection {
                                         .formatted(one.process().pid()))
                         .help(
                                 "inspect it: %s ps -fp %s"
-                                        .formatted(current.byHand(), one.process().pid()));
+                                        .formatted(current.sshCommand(), one.process().pid()));
             }
             boolean _ = unfinished.remove(one);
         }
@@ -209,7 +209,7 @@ final class HostConnection {
         }
         stale.forEach(RemoteShell::close);
         caches.values().forEach(k -> pendingCleanup.add(k.release()));
-        observations.forget();
+        observations.invalidate();
         if (connection != null) {
             connection.close();
             connection = null;
@@ -228,13 +228,13 @@ final class HostConnection {
             throws Failure, InterruptedException {
         shells.acquire();
         try {
-            RemoteShell shell = shell(rights, CONNECTING);
+            RemoteShell shell = shell(rights, CONNECT_TIMEOUT);
             Stopwatch watch = new Stopwatch(scripts);
             try {
                 shell.run(scripts, limit, watch.then(outputs));
             } finally {
                 shell.unfinished()
-                        .ifPresent(process -> leaves(shell.connection(), shell.rights(), process));
+                        .ifPresent(process -> recordUnfinished(shell.connection(), shell.rights(), process));
                 returnToPool(shell);
             }
         } finally {
@@ -288,7 +288,7 @@ final class HostConnection {
         try {
             return RemoteShell.open(current, plain);
         } catch (Failure e) {
-            if (current.isAlive() && !RemoteShell.broke(e)) {
+            if (current.isAlive() && !RemoteShell.isConnectionLoss(e)) {
                 throw e;
             }
             // The connection dropped before anything ran on it, so reconnect once.
@@ -350,7 +350,7 @@ final class HostConnection {
         data.acquire();
         try {
             SshConnection current = connection();
-            Taker uploadShell = uploadShell(current, effectiveUser(current, rights));
+            UploadShell uploadShell = uploadShell(current, effectiveUser(current, rights));
             boolean succeeded = false;
             try {
                 work.on(current, uploadShell.shell());
@@ -369,10 +369,10 @@ final class HostConnection {
         }
     }
 
-    private Taker uploadShell(SshConnection current, RunAs rights)
+    private UploadShell uploadShell(SshConnection current, RunAs rights)
             throws Failure, IOException, InterruptedException {
         synchronized (uploadShells) {
-            for (Taker one : List.copyOf(uploadShells)) {
+            for (UploadShell one : List.copyOf(uploadShells)) {
                 boolean usable = one.on() == current && !one.shell().ended();
                 if (usable && one.rights().equals(rights)) {
                     uploadShells.remove(one);
@@ -385,12 +385,12 @@ final class HostConnection {
                 }
             }
         }
-        boolean near = current.isNear();
+        boolean near = current.hasLowLatency();
         RemoteCommand shell = SudoShell.shell(current, rights);
         if (near) {
             shell.limitBufferedBytes();
         }
-        return new Taker(current, rights, shell);
+        return new UploadShell(current, rights, shell);
     }
 
     /** Locks the host for this run. The lock is reacquired after every reconnect. */
@@ -398,7 +398,7 @@ final class HostConnection {
         mutex.lockInterruptibly();
         try {
             SshConnection current = connection();
-            if (held == null || !held.holds()) {
+            if (held == null || !held.isHeld()) {
                 held = locks.take(current, Optional.ofNullable(held), who);
             }
             holder = Optional.of(who);
@@ -454,12 +454,12 @@ final class HostConnection {
         }
     }
 
-    ObservationCache answers() {
+    ObservationCache observations() {
         return observations;
     }
 
     /** Returns the cache in which modules keep objects for the lifetime of the connection. */
-    ConnectionCache kept(RunAs rights) {
+    ConnectionCache connectionCache(RunAs rights) {
         return caches.computeIfAbsent(rights, _ -> new ConnectionCache());
     }
 }

@@ -52,7 +52,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
 
     @Override
     public HostAccess to(String host, RunAs runAs) throws Failure, InterruptedException {
-        return to(host, runAs, HostConnection.CONNECTING);
+        return to(host, runAs, HostConnection.CONNECT_TIMEOUT);
     }
 
     @Override

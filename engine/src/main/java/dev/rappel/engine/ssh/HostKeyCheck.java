@@ -53,7 +53,7 @@ final class HostKeyCheck implements HostKeyVerifier {
      * Whether the connection was allowed despite a changed host key. No password is sent to such a
      * host.
      */
-    boolean doubtful() {
+    boolean hasChangedKey() {
         return changed != null;
     }
 
@@ -89,7 +89,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         KnownHosts knownHosts = all.get();
         Optional<String> problem = Optional.empty();
         if (key instanceof Certificate<?> certificate) {
-            problem = doubt(knownHosts, certificate);
+            problem = certificateProblem(knownHosts, certificate);
             if (problem.isEmpty()) {
                 return true;
             }
@@ -153,7 +153,7 @@ final class HostKeyCheck implements HostKeyVerifier {
      * Returns why a certificate is invalid, or empty if it is valid. As in OpenSSH 10.3 and later,
      * a certificate without principals matches no host, and principals may be patterns.
      */
-    private Optional<String> doubt(KnownHosts knownHosts, Certificate<?> certificate) {
+    private Optional<String> certificateProblem(KnownHosts knownHosts, Certificate<?> certificate) {
         KnownHosts.HostName host = settings.knownAs();
         PublicKeyBlob signer = new PublicKeyBlob(certificate.getSignatureKey());
         if (knownHosts.authority(host, signer).isEmpty()) {
@@ -174,7 +174,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                     "it has critical options, which host certificates do not support: "
                             + String.join(", ", certificate.getCritOptions().keySet()));
         }
-        Optional<String> expired = CertificateValidity.doubt(certificate);
+        Optional<String> expired = CertificateValidity.problem(certificate);
         if (expired.isPresent()) {
             return expired;
         }

@@ -98,7 +98,7 @@ final class HostLock {
         try {
             return new HostLock(connection, machine, SudoShell.shell(connection, RunAs.LOGIN));
         } catch (IOException e) {
-            Optional<SshConnection> silent = connection.silent();
+            Optional<SshConnection> silent = connection.firstUnresponsive();
             if (silent.isPresent()) {
                 throw ConnectFailureExplainer.silent(connection.target().name(), silent.get(), e);
             }
@@ -126,13 +126,13 @@ final class HostLock {
     List<String> clear(SshConnection now) throws Failure, InterruptedException {
         List<String> killed = new ArrayList<>();
         for (OrphanedScript orphan = orphans.poll(); orphan != null; orphan = orphans.poll()) {
-            orphan.end(now);
-            killed.add(orphan.told());
+            orphan.kill(now);
+            killed.add(orphan.describe());
         }
         return killed;
     }
 
-    boolean holds() {
+    boolean isHeld() {
         return !exec.ended();
     }
 

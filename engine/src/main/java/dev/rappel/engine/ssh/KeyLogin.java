@@ -51,6 +51,6 @@ final class KeyLogin extends AbstractAuthMethod {
         return super.buildReq()
                 .putBoolean(signed)
                 .putString(credential.algorithm())
-                .putString(credential.shown().bytes());
+                .putString(credential.publicKey().bytes());
     }
 }

@@ -47,7 +47,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
         settings.certificateFiles()
                 .forEach(f -> PrivateKeyFiles.line(f).ifPresent(certificates::add));
         for (Path file : settings.identityFiles()) {
-            Optional<PublicKeyBlob> publicKey = PrivateKeyFiles.open(file);
+            Optional<PublicKeyBlob> publicKey = PrivateKeyFiles.publicKey(file);
             Optional<SshAgent.Identity> inAgent =
                     agentKeys.stream()
                             .filter(h -> publicKey.equals(Optional.of(h.key())))
@@ -96,7 +96,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
     }
 
     /** Whether a note reports this key file as unusable. */
-    boolean objectsTo(Path file) {
+    boolean isUnusable(Path file) {
         return notes.stream().anyMatch(note -> note.startsWith(file + SEPARATOR));
     }
 
@@ -113,7 +113,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
             List<PublicKeyBlob> certificates,
             LoginKey.Signer signer) {
         List<PublicKeyBlob> all = new ArrayList<>(certificates);
-        PrivateKeyFiles.beside(file, "-cert.pub").ifPresent(all::add);
+        PrivateKeyFiles.readCompanion(file, "-cert.pub").ifPresent(all::add);
         for (PublicKeyBlob certificate : all) {
             if (isFor(certificate, key)) {
                 certificate

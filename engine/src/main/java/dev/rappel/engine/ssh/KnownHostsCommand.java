@@ -36,7 +36,7 @@ record KnownHostsCommand(String text, SshConfigTokens tokens) {
                         'f', presented.map(PublicKeyBlob::fingerprint).orElse("NONE"),
                         't', presented.flatMap(PublicKeyBlob::type).orElse("NONE"));
         List<String> arguments =
-                SshConfigWords.of(text).stream().map(word -> tokens.fill(word, more)).toList();
+                SshConfigWords.of(text).stream().map(word -> tokens.expand(word, more)).toList();
         Process process = null;
         try {
             process =

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param user the user it runs as
  * @param token identifies its run
  * @param run that run's local process; empty if the lock does not record it
- * @param word the lock's nonce
+ * @param nonce the lock's nonce
  * @param who a human-readable description of the holder
  * @param since when the lock was acquired
  */
@@ -24,7 +24,7 @@ record LockHolder(
         String user,
         String token,
         Optional<RappelProcessId> run,
-        String word,
+        String nonce,
         String who,
         String since) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -94,16 +94,16 @@ record LockHolder(
      * @param killSession whether to kill its SSH session too
      * @return whether the lock is now free
      */
-    boolean end(SshConnection connection, boolean killSession) throws InterruptedException {
-        for (RunAs runAs : SudoShell.over(connection, user)) {
-            if (end(connection, runAs, killSession)) {
+    boolean kill(SshConnection connection, boolean killSession) throws InterruptedException {
+        for (RunAs runAs : SudoShell.usersThatCanKill(connection, user)) {
+            if (kill(connection, runAs, killSession)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean end(SshConnection connection, RunAs runAs, boolean killSession)
+    private boolean kill(SshConnection connection, RunAs runAs, boolean killSession)
             throws InterruptedException {
         RemoteShell shell;
         try {
@@ -112,12 +112,12 @@ record LockHolder(
             return false;
         }
         try {
-            return shell.endTree(
+            return shell.runKillScript(
                     Script.of(
                             KILL,
                             TIMEOUT,
                             new Value.Text(pid),
-                            new Value.Text(word),
+                            new Value.Text(nonce),
                             new Value.Text(killSession ? "yes" : "")));
         } finally {
             shell.close();
@@ -140,8 +140,8 @@ record LockHolder(
                                         gone
                                                 ? "release the lock:"
                                                 : "wait for it to finish; if it has died, release the lock:",
-                                        connection.byHand(),
-                                        SudoShell.isOver(connection, user) ? "" : "sudo ",
+                                        connection.sshCommand(),
+                                        SudoShell.canKill(connection, user) ? "" : "sudo ",
                                         pid));
     }
 }

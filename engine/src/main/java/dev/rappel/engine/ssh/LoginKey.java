@@ -7,10 +7,10 @@ import java.io.IOException;
  *
  * @param name a display name: a file or an agent key
  * @param algorithm the signature algorithm to request
- * @param shown the public key or its certificate
+ * @param publicKey the public key or its certificate
  * @param signer signs with the private key
  */
-record LoginKey(String name, String algorithm, PublicKeyBlob shown, Signer signer) {
+record LoginKey(String name, String algorithm, PublicKeyBlob publicKey, Signer signer) {
     /** Signs data with a private key. */
     @FunctionalInterface
     interface Signer {

@@ -72,7 +72,7 @@ final class LowLatencySocket extends Socket {
     }
 
     /** Returns the printable part of the first bytes received, for error messages. */
-    String firstWords() {
+    String greeting() {
         return new String(first, 0, kept, StandardCharsets.ISO_8859_1)
                 .replaceAll("[^ -~\n]", "")
                 .strip();

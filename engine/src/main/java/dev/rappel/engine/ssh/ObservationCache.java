@@ -18,7 +18,7 @@ final class ObservationCache {
     private record Answer(ScriptResult reply, long nanos) {}
 
     /** Runs the query on the host. */
-    interface Asking {
+    interface Query {
         ScriptResult ask() throws Failure, InterruptedException;
     }
 
@@ -26,12 +26,12 @@ final class ObservationCache {
     private long generation;
 
     /** Invalidates the cache. Called before and after anything that may modify the host. */
-    synchronized void forget() {
+    synchronized void invalidate() {
         generation++;
         results.clear();
     }
 
-    ScriptResult of(RunAs rights, Script.Impact.Shared shared, Asking query)
+    ScriptResult of(RunAs rights, Script.Impact.Shared shared, Query query)
             throws Failure, InterruptedException {
         Question question = new Question(rights, shared.question());
         long before;

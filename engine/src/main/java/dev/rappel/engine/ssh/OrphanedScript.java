@@ -22,7 +22,7 @@ record OrphanedScript(ShellProcessId shell, String user, List<String> processes,
      * exiting.
      */
     static final String FIND =
-            ProcessTree.FAMILY
+            ProcessTree.FUNCTIONS
                     + """
                     word=$1
                     read -r line <"/proc/$PPID/stat" || exit 0
@@ -83,7 +83,7 @@ record OrphanedScript(ShellProcessId shell, String user, List<String> processes,
     }
 
     /** Returns a human-readable description of the running script. */
-    String told() {
+    String describe() {
         return "%s (process %s)".formatted(names, processes.get(Math.min(1, processes.size() - 1)));
     }
 
@@ -92,8 +92,8 @@ record OrphanedScript(ShellProcessId shell, String user, List<String> processes,
      *
      * @throws Failure of kind LOCKED if the login user cannot kill them
      */
-    void end(SshConnection connection) throws Failure, InterruptedException {
-        for (RunAs runAs : SudoShell.over(connection, user)) {
+    void kill(SshConnection connection) throws Failure, InterruptedException {
+        for (RunAs runAs : SudoShell.usersThatCanKill(connection, user)) {
             if (ProcessTree.kill(connection, runAs, shell)) {
                 return;
             }
@@ -104,7 +104,7 @@ record OrphanedScript(ShellProcessId shell, String user, List<String> processes,
                                 .formatted(connection.target().name()))
                 .why(
                         "%s runs as %s, and %s is not permitted to kill it"
-                                .formatted(told(), user, connection.user()))
+                                .formatted(describe(), user, connection.user()))
                 .help(
                         "wait for it to finish, or kill it on the host as root or %s: kill -KILL %s"
                                 .formatted(user, String.join(" ", processes)));

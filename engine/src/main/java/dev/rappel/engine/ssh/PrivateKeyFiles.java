@@ -99,7 +99,7 @@ final class PrivateKeyFiles {
         if (!Files.isRegularFile(file)) {
             return new Loaded.Missing();
         }
-        if (isOfSecurityKey(file)) {
+        if (isSecurityKey(file)) {
             return new Loaded.Bad(
                     "it is a FIDO security key, which can only be used through the agent");
         }
@@ -165,8 +165,8 @@ final class PrivateKeyFiles {
      * Finds the public key: in {@code FILE.pub}, as the file's own content, or inside the private
      * key, where OpenSSH's format stores it unencrypted.
      */
-    static Optional<PublicKeyBlob> open(Path file) {
-        return beside(file, ".pub")
+    static Optional<PublicKeyBlob> publicKey(Path file) {
+        return readCompanion(file, ".pub")
                 .or(() ->
                         text(file)
                                 .flatMap(t ->
@@ -174,8 +174,8 @@ final class PrivateKeyFiles {
     }
 
     /** Whether the key needs a FIDO device to sign ({@code ssh-keygen -t ed25519-sk}). */
-    static boolean isOfSecurityKey(Path file) {
-        return open(file).flatMap(PublicKeyBlob::type).filter(t -> t.startsWith("sk-")).isPresent();
+    static boolean isSecurityKey(Path file) {
+        return publicKey(file).flatMap(PublicKeyBlob::type).filter(t -> t.startsWith("sk-")).isPresent();
     }
 
     /** Extracts the public key from a private key file (OpenSSH's {@code PROTOCOL.key}). */
@@ -203,7 +203,7 @@ final class PrivateKeyFiles {
     }
 
     /** Reads the companion file of a key: {@code FILE.pub} or {@code FILE-cert.pub}. */
-    static Optional<PublicKeyBlob> beside(Path file, String suffix) {
+    static Optional<PublicKeyBlob> readCompanion(Path file, String suffix) {
         return line(Path.of(file + suffix));
     }
 

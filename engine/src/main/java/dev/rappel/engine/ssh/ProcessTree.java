@@ -17,7 +17,7 @@ final class ProcessTree {
      * earlier scripts are intentional and excluded. The session is ignored if the calling script
      * shares it.
      */
-    static final String FAMILY =
+    static final String FUNCTIONS =
             """
             scan() {
               for f in /proc/[0-9]*/stat; do
@@ -77,7 +77,7 @@ final class ProcessTree {
             """;
 
     private static final String KILL =
-            FAMILY
+            FUNCTIONS
                     + """
                     top=$1 start=$2 boot=$3
                     same() {
@@ -143,7 +143,7 @@ final class ProcessTree {
         try {
             RemoteShell shell = RemoteShell.open(connection, runAs);
             try {
-                return shell.endTree(
+                return shell.runKillScript(
                         Script.of(
                                 KILL,
                                 TIMEOUT,

@@ -49,7 +49,7 @@ final class ProxyCommand extends Socket {
     }
 
     /** Returns the last lines of the command's stderr. */
-    List<String> complaints() {
+    List<String> lastStderrLines() {
         try {
             // The final output may only arrive as the process exits.
             boolean _ = stderrReader.join(STDERR_TIMEOUT);

@@ -129,7 +129,7 @@ final class RemoteCommand {
     }
 
     /** A condition on stdout and stderr, evaluated whenever new data arrives. */
-    interface Look<T> {
+    interface OutputCondition<T> {
         /** Returns the result, or null to keep waiting. */
         @org.jspecify.annotations.Nullable
         T at(PendingBytes out, PendingBytes err);
@@ -140,7 +140,7 @@ final class RemoteCommand {
      *
      * @return null on timeout
      */
-    <T> @org.jspecify.annotations.Nullable T await(Look<T> condition, long end)
+    <T> @org.jspecify.annotations.Nullable T await(OutputCondition<T> condition, long end)
             throws InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteShell {
     /** The maximum bytes that a script may write to each of stdout and stderr. */
-    static final int MOST = 16 * 1024 * 1024;
+    static final int MAX_OUTPUT_BYTES = 16 * 1024 * 1024;
 
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
 
@@ -119,7 +119,7 @@ final class RemoteShell {
     }
 
     /** Whether opening a shell failed because the connection was lost at that moment. */
-    static boolean broke(Failure failure) {
+    static boolean isConnectionLoss(Failure failure) {
         return failure.getCause() instanceof BrokeWhileOpening;
     }
 
@@ -136,7 +136,7 @@ final class RemoteShell {
                         Failure.Kind.UNREACHABLE,
                         "cannot open a shell on %s as %s"
                                 .formatted(connection.target().name(), connection.user()))
-                .help("try: " + connection.byHand() + " /bin/sh -c id");
+                .help("try: " + connection.sshCommand() + " /bin/sh -c id");
     }
 
     /** Whether it can run another script. */
@@ -219,13 +219,13 @@ final class RemoteShell {
         } catch (InterruptedException e) {
             killUninterrupted();
             throw e;
-        } catch (ScriptOutputParser.TooMuch e) {
+        } catch (ScriptOutputParser.OutputTooLarge e) {
             boolean _ = kill();
             throw Failure.of(
                             Failure.Kind.FAILED,
                             "a script on %s printed more than %d MiB"
                                     .formatted(connection.target().name(), maxOutput >> 20))
-                    .why("it was killed" + ShellQuoting.colon(current.text()))
+                    .why("it was killed" + ShellQuoting.commandSuffix(current.text()))
                     .help("reduce its output, or redirect it to a file");
         } catch (ScriptOutputParser.Ended e) {
             throw ended();
@@ -305,7 +305,7 @@ final class RemoteShell {
                         (gone
                                         ? "it was killed, along with its child processes"
                                         : "it could not be killed and may still be running")
-                                + ShellQuoting.colon(script.text()))
+                                + ShellQuoting.commandSuffix(script.text()))
                 .evidence(
                         ShellQuoting.lastLines(printed, 8).stream()
                                 .filter(line -> !line.contains(nonce))
@@ -344,10 +344,10 @@ final class RemoteShell {
     }
 
     /** Runs a script that kills another script. If it hangs too, no further kill is attempted. */
-    boolean endTree(Script script) throws InterruptedException {
+    boolean runKillScript(Script script) throws InterruptedException {
         isKiller = true;
         try {
-            return run(script, MOST).status() == 0;
+            return run(script, MAX_OUTPUT_BYTES).status() == 0;
         } catch (Failure e) {
             return false;
         }

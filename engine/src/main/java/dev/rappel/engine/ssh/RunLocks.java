@@ -42,14 +42,14 @@ final class RunLocks {
                     return lock;
                 }
                 LockHolder current = other.get();
-                HostLock own = held.get(current.word());
-                if (own != null && own.holds()) {
+                HostLock own = held.get(current.nonce());
+                if (own != null && own.isHeld()) {
                     return own;
                 }
                 boolean ours = current.token().equals(token);
                 if (!(ours || current.isGone())
                         || tries == MAX_ATTEMPTS
-                        || !current.end(connection, !ours)) {
+                        || !current.kill(connection, !ours)) {
                     throw current.refusal(connection);
                 }
             } finally {

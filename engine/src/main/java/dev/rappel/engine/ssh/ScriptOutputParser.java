@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts one script's stdout and stderr from between their markers. */
-final class ScriptOutputParser implements RemoteCommand.Look<ScriptOutput> {
+final class ScriptOutputParser implements RemoteCommand.OutputCondition<ScriptOutput> {
     /** The shell exited before the script's end marker. */
     static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -15,10 +15,10 @@ final class ScriptOutputParser implements RemoteCommand.Look<ScriptOutput> {
     }
 
     /** The script exceeded the output limit. */
-    static final class TooMuch extends RuntimeException {
+    static final class OutputTooLarge extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        TooMuch() {
+        OutputTooLarge() {
             super(null, null, false, false);
         }
     }
@@ -56,7 +56,7 @@ final class ScriptOutputParser implements RemoteCommand.Look<ScriptOutput> {
         if (out.size() > maxBytes + 4096 || err.size() > maxBytes + 4096) {
             out.drop(out.size());
             err.drop(err.size());
-            throw new TooMuch();
+            throw new OutputTooLarge();
         }
         if (out.ended() || err.ended()) {
             throw new Ended();

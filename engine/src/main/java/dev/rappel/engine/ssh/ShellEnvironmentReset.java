@@ -15,7 +15,7 @@ final class ShellEnvironmentReset {
      * GLOBIGNORE} affect path handling (bash(1), "Shell Variables"). {@code POSIXLY_CORRECT} and,
      * up to grep 3.5, {@code GREP_OPTIONS} change how programs parse their arguments.
      */
-    static final String WITHOUT =
+    static final String ENV_PREFIX =
             "/usr/bin/env -u TMOUT -u SHELLOPTS -u BASHOPTS -u CDPATH -u GLOBIGNORE"
                     + " -u POSIXLY_CORRECT -u GREP_OPTIONS";
 

@@ -55,8 +55,8 @@ final class ShellQuoting {
             case Value.Secret secret -> word(secret.reveal());
             case Value.Nothing nothing -> "";
             case Value.Scalar scalar -> scalar.written();
-            case Value.Items items -> throw notScalar(value);
-            case Value.Fields fields -> throw notScalar(value);
+            case Value.ListValue items -> throw notScalar(value);
+            case Value.MapValue fields -> throw notScalar(value);
         };
     }
 
@@ -69,7 +69,7 @@ final class ShellQuoting {
      * Returns {@code ": command"} to append to a message, or "" unless the script is one short
      * line.
      */
-    static String colon(String script) {
+    static String commandSuffix(String script) {
         String line = script.strip();
         return line.lines().count() != 1 || line.length() > 80 ? "" : ": " + line;
     }

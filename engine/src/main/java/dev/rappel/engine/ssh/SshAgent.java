@@ -62,7 +62,7 @@ final class SshAgent {
     private Buffer.PlainBuffer send(Buffer.PlainBuffer request, int expected) throws IOException {
         byte[] body = request.getCompactData();
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-                Ending _ = Ending.of(channel)) {
+                Watchdog _ = Watchdog.of(channel)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
             ByteBuffer out = ByteBuffer.allocate(4 + body.length).putInt(body.length).put(body);
             out.flip();
@@ -88,9 +88,9 @@ final class SshAgent {
      * Closes the channel after a timeout. An agent forwarded from a suspended machine accepts
      * requests but never responds. The timeout leaves time for a user to confirm a signature.
      */
-    private record Ending(Thread thread) implements AutoCloseable {
-        static Ending of(SocketChannel channel) {
-            return new Ending(
+    private record Watchdog(Thread thread) implements AutoCloseable {
+        static Watchdog of(SocketChannel channel) {
+            return new Watchdog(
                     Thread.ofVirtual()
                             .start(() -> {
                                 try {

@@ -43,20 +43,20 @@ final class SshConfigQuery {
                     "-b", "bindaddress ");
 
     /** The inputs of a query; also the cache key. */
-    record Question(
+    record Query(
             String address,
             OptionalInt port,
             Optional<String> user,
             Optional<String> keyFile,
             List<String> arguments) {
-        Question {
+        Query {
             arguments = List.copyOf(arguments);
         }
     }
 
     private final LocalUserAndHost local;
     private final Path systemDirectory;
-    private final ConcurrentHashMap<Question, SshSettings> cache = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Query, SshSettings> cache = new ConcurrentHashMap<>();
     private volatile boolean unread;
 
     SshConfigQuery(LocalUserAndHost local, Path systemDirectory) {
@@ -64,7 +64,7 @@ final class SshConfigQuery {
         this.systemDirectory = systemDirectory;
     }
 
-    SshSettings read(Question question) throws Failure, InterruptedException {
+    SshSettings read(Query question) throws Failure, InterruptedException {
         SshSettings known = cache.get(question);
         if (known != null) {
             return known;
@@ -88,7 +88,7 @@ final class SshConfigQuery {
     }
 
     /** Renders the query's own settings in {@code ssh -G} format, for use without ssh. */
-    static String own(Question question) {
+    static String own(Query question) {
         StringBuilder text = new StringBuilder();
         question.port.ifPresent(p -> text.append("port ").append(p).append('\n'));
         question.user.ifPresent(u -> text.append("user ").append(u).append('\n'));
@@ -142,7 +142,7 @@ final class SshConfigQuery {
     }
 
     /** Runs {@code ssh -G}; returns empty if ssh is not installed. */
-    private Optional<String> runSsh(Question question) throws Failure, InterruptedException {
+    private Optional<String> runSsh(Query question) throws Failure, InterruptedException {
         List<String> command = new ArrayList<>(List.of("ssh", "-G"));
         command.addAll(question.arguments);
         question.port.ifPresent(p -> command.addAll(List.of("-p", Integer.toString(p))));
@@ -214,7 +214,7 @@ final class SshConfigQuery {
         return text;
     }
 
-    private static Failure unusable(Question question, List<String> command) {
+    private static Failure unusable(Query question, List<String> command) {
         return Failure.of(
                         Failure.Kind.UNREACHABLE,
                         "the ssh configuration for " + question.address + " cannot be read")

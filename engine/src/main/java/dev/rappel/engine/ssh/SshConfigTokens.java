@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param jump the last {@code ProxyJump} host; empty if there is none
  */
 record SshConfigTokens(
-        LocalUserAndHost here,
+        LocalUserAndHost local,
         String alias,
         String address,
         int port,
@@ -25,22 +25,22 @@ record SshConfigTokens(
 
     /** Returns a copy with the given jump host. */
     SshConfigTokens through(String last) {
-        return new SshConfigTokens(here, alias, address, port, user, hostKeyAlias, hash, last);
+        return new SshConfigTokens(local, alias, address, port, user, hostKeyAlias, hash, last);
     }
 
     /** Expands a path, or an argument of a command that runs without a shell. */
-    String fill(String text) {
-        return fill(text, Map.of());
+    String expand(String text) {
+        return expand(text, Map.of());
     }
 
     /**
      * @param more values of additional tokens
      */
-    String fill(String text, Map<Character, String> more) {
-        String filled = replace(here.withHome(text), more);
+    String expand(String text, Map<Character, String> more) {
+        String filled = replace(local.withHome(text), more);
         Matcher variable = VARIABLE.matcher(filled);
         return variable.replaceAll(found ->
-                Matcher.quoteReplacement(here.variable(found.group(1)).orElse(found.group())));
+                Matcher.quoteReplacement(local.variable(found.group(1)).orElse(found.group())));
     }
 
     /** Expands only {@code %} tokens, for a command whose shell expands the rest. */
@@ -67,17 +67,17 @@ record SshConfigTokens(
         return switch (token) {
             case '%' -> "%";
             case 'C' -> hash.orElse("%C");
-            case 'd' -> here.home().toString();
+            case 'd' -> local.home().toString();
             case 'h' -> address;
-            case 'i' -> here.userId();
+            case 'i' -> local.userId();
             case 'j' -> jump;
             case 'k' -> hostKeyAlias.orElse(alias);
-            case 'l' -> here.machine();
-            case 'L' -> here.machine().split("\\.", 2)[0];
+            case 'l' -> local.machine();
+            case 'L' -> local.machine().split("\\.", 2)[0];
             case 'n' -> alias;
             case 'p' -> Integer.toString(port);
             case 'r' -> user;
-            case 'u' -> here.user();
+            case 'u' -> local.user();
             default -> "%" + token;
         };
     }

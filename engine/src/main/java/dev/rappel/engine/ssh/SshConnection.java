@@ -29,10 +29,10 @@ final class SshConnection implements AutoCloseable {
     private final boolean hostKeyChanged;
     private final String sshCommand;
     private final List<SshConnection> more = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Another opener;
+    private volatile @Nullable Opener opener;
 
     /** Opens an additional connection to the same host. */
-    interface Another {
+    interface Opener {
         SshConnection make() throws Failure, InterruptedException;
     }
 
@@ -61,12 +61,12 @@ final class SshConnection implements AutoCloseable {
     }
 
     /** Whether the host key has changed, in which case no password may be sent. */
-    boolean isDoubtful() {
+    boolean hasChangedHostKey() {
         return hostKeyChanged;
     }
 
     /** Returns the equivalent OpenSSH command, for help messages. */
-    String byHand() {
+    String sshCommand() {
         return sshCommand;
     }
 
@@ -84,7 +84,7 @@ final class SshConnection implements AutoCloseable {
     }
 
     /** Enables additional connections to this host; see {@link #session}. */
-    void growsBy(Another opener) {
+    void allowAdditionalConnections(Opener opener) {
         this.opener = opener;
     }
 
@@ -109,7 +109,7 @@ final class SshConnection implements AutoCloseable {
                 full = e;
             }
         }
-        Another factory = opener;
+        Opener factory = opener;
         if (!grow || factory == null) {
             throw full;
         }
@@ -133,13 +133,13 @@ final class SshConnection implements AutoCloseable {
      * Returns the first unresponsive host on the route, including this one. Call it only after a
      * failure, because it can take several seconds.
      */
-    Optional<SshConnection> silent() throws InterruptedException {
-        Optional<SshConnection> before = via.isPresent() ? via.get().silent() : Optional.empty();
+    Optional<SshConnection> firstUnresponsive() throws InterruptedException {
+        Optional<SshConnection> before = via.isPresent() ? via.get().firstUnresponsive() : Optional.empty();
         return before.isPresent() || responds() ? before : Optional.of(this);
     }
 
     /** Whether the round-trip time is low. */
-    boolean isNear() throws InterruptedException {
+    boolean hasLowLatency() throws InterruptedException {
         long began = System.nanoTime();
         return responds() && System.nanoTime() - began < LOW_LATENCY.toNanos();
     }

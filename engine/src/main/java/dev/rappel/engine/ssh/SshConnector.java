@@ -83,7 +83,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                     .help("set ansible_host");
         }
         return reader.read(
-                new SshConfigQuery.Question(
+                new SshConfigQuery.Query(
                         target.address(),
                         target.port(),
                         target.user(),
@@ -93,9 +93,9 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
 
     private Route route(SshTarget target, SshSettings settings, long end)
             throws Failure, InterruptedException {
-        if (settings.notFollowed().isPresent()) {
+        if (settings.unsupportedRoute().isPresent()) {
             throw explainer(target, settings, Optional.empty())
-                    .notFollowed(settings.notFollowed().get());
+                    .unsupportedRoute(settings.unsupportedRoute().get());
         }
         if (settings.jumps().isEmpty()) {
             return Route.of(settings);
@@ -144,9 +144,9 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
         try {
             settings = settings(hop);
             if (before.isEmpty()) {
-                if (settings.notFollowed().isPresent()) {
+                if (settings.unsupportedRoute().isPresent()) {
                     throw explainer(hop, settings, Optional.empty())
-                            .notFollowed(settings.notFollowed().get());
+                            .unsupportedRoute(settings.unsupportedRoute().get());
                 }
                 // A ProxyJump under "Host *" would route the jump host through itself.
                 List<JumpHost> own =
@@ -210,7 +210,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
             ControlMasterConnection controlMaster = ControlMasterConnection.to(hop);
             // Avoid another failed login, which tools like fail2ban count toward a ban.
             if (jump.refusesUs && controlMaster.isOpen()) {
-                return Route.by(controlMaster.leadTo(next));
+                return Route.by(controlMaster.proxyCommandTo(next));
             }
             Failure failure = jump.failure;
             // Fail fast, so that hundreds of hosts behind a dead jump host do not each time out.
@@ -226,7 +226,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
             } catch (Failure e) {
                 jump.refusesUs = controlMaster.isOpen();
                 if (jump.refusesUs) {
-                    return Route.by(controlMaster.leadTo(next));
+                    return Route.by(controlMaster.proxyCommandTo(next));
                 }
                 jump.failure = e;
                 jump.failedAt = System.nanoTime();
@@ -264,7 +264,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                     target.password()
                             .filter(_ -> !tried.contains(ConnectFailureExplainer.PASSWORD));
             List<LoginKey> untried =
-                    ring.offered().stream().filter(c -> !refused.contains(c.shown())).toList();
+                    ring.offered().stream().filter(c -> !refused.contains(c.publicKey())).toList();
             boolean last = login == MAX_LOGIN_ATTEMPTS;
             // Reserve the last attempt for the password, however many keys remain.
             int keyCount =
@@ -280,7 +280,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                 connection = attempt.run(untried.subList(0, keyCount), password, left);
             } catch (Failure e) {
                 Optional<SshConnection> silent =
-                        route.jump().isPresent() ? route.jump().get().silent() : Optional.empty();
+                        route.jump().isPresent() ? route.jump().get().firstUnresponsive() : Optional.empty();
                 throw silent.isPresent()
                         ? ConnectFailureExplainer.silent(target.name(), silent.get(), e)
                         : e;
@@ -290,7 +290,7 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
             }
             SshLogin result = attempt.login();
             tried.addAll(result.tried());
-            untried.subList(0, result.keys()).forEach(c -> refused.add(c.shown()));
+            untried.subList(0, result.keys()).forEach(c -> refused.add(c.publicKey()));
             int more = result.takesKeys() ? untried.size() - result.keys() : 0;
             if (result.takesKeys() && more == 0 && !last) {
                 int locked = ring.locked().size();
@@ -300,11 +300,11 @@ final class SshConnector implements ConnectionFactory, AutoCloseable {
                 more = locked - ring.locked().size();
             }
             if (more == 0 || last) {
-                Optional<Failure> withheld = attempt.withheld();
+                Optional<Failure> withheld = attempt.passwordWithheld();
                 if (withheld.isPresent()) {
                     throw withheld.get();
                 }
-                throw explainer.denied(tried, result.allowed(), ring, result.partly(), more);
+                throw explainer.denied(tried, result.allowed(), ring, result.hadPartialSuccess(), more);
             }
         }
     }

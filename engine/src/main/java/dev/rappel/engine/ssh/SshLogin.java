@@ -39,7 +39,7 @@ final class SshLogin {
     private final List<String> tried = new CopyOnWriteArrayList<>();
     private volatile Collection<String> allowed = List.of();
     private final AtomicInteger keys = new AtomicInteger();
-    private volatile boolean partly;
+    private volatile boolean hadPartialSuccess;
     private volatile boolean ended;
 
     SshLogin(String user) {
@@ -67,8 +67,8 @@ final class SshLogin {
     }
 
     /** Whether the host reported partial success and requires another method. */
-    boolean partly() {
-        return partly;
+    boolean hadPartialSuccess() {
+        return hadPartialSuccess;
     }
 
     /**
@@ -76,7 +76,7 @@ final class SshLogin {
      *
      * @return whether authentication succeeded
      */
-    boolean with(SSHClient client, List<LoginKey> credentials, Optional<Value.Secret> password)
+    boolean authenticate(SSHClient client, List<LoginKey> credentials, Optional<Value.Secret> password)
             throws IOException {
         // The "none" method only queries the allowed methods. With keys alone, the first key does
         // that.
@@ -98,7 +98,7 @@ final class SshLogin {
             if (allows("password")) {
                 if (accepted(client, new AuthPassword(finder(password.get())))) {
                     return true;
-                } else if (!partly) {
+                } else if (!hadPartialSuccess) {
                     // keyboard-interactive checks the same account, and a second failure could lock
                     // it.
                     return false;
@@ -138,7 +138,7 @@ final class SshLogin {
             }
             if (!ended) {
                 allowed = List.copyOf(client.getUserAuth().getAllowedMethods());
-                partly = client.getUserAuth().hadPartialSuccess();
+                hadPartialSuccess = client.getUserAuth().hadPartialSuccess();
             }
             return false;
         }

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param hostKeyAlias the name to look up in {@code known_hosts} instead of the address
  * @param jumps the jump hosts, nearest first
  * @param proxyCommand a command that connects to the host
- * @param notFollowed a configured route that is not supported
+ * @param unsupportedRoute a configured route that is not supported
  * @param knownHostsCommand a command that prints more known host keys
  * @param revokedKeys a file of revoked host keys
  * @param connectTimeout the timeout per hop
@@ -49,7 +49,7 @@ record SshSettings(
         Optional<String> hostKeyAlias,
         List<JumpHost> jumps,
         Optional<String> proxyCommand,
-        Optional<String> notFollowed,
+        Optional<String> unsupportedRoute,
         Optional<KnownHostsCommand> knownHostsCommand,
         Optional<Path> revokedKeys,
         Duration connectTimeout,

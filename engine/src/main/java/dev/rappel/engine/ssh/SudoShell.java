@@ -37,7 +37,7 @@ final class SudoShell {
             Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
 
     private static final String BECOME =
-            "exec " + ShellEnvironmentReset.WITHOUT + " /bin/sh -s " + ShellProcessId.MARK;
+            "exec " + ShellEnvironmentReset.ENV_PREFIX + " /bin/sh -s " + ShellProcessId.MARK;
 
     private SudoShell() {}
 
@@ -66,13 +66,13 @@ final class SudoShell {
     }
 
     /** Whether the login user can kill this user's processes without sudo. */
-    static boolean isOver(SshConnection connection, String user) {
+    static boolean canKill(SshConnection connection, String user) {
         return user.equals(connection.user()) || connection.user().equals("root");
     }
 
     /** Returns the users that can kill this user's processes, least privileged first. */
-    static List<RunAs> over(SshConnection connection, String user) {
-        return isOver(connection, user)
+    static List<RunAs> usersThatCanKill(SshConnection connection, String user) {
+        return canKill(connection, user)
                 ? List.of(RunAs.LOGIN)
                 : List.of(RunAs.of(user), RunAs.of("root")).stream().distinct().toList();
     }
@@ -107,7 +107,7 @@ final class SudoShell {
         }
     }
 
-    private enum Turn {
+    private enum State {
         IN,
         ASKED,
         ENDED
@@ -122,7 +122,7 @@ final class SudoShell {
         boolean answered = false;
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            Turn state = exec.await((out, err) -> parseState(err, ok, ask, stderr), end);
+            State state = exec.await((out, err) -> parseState(err, ok, ask, stderr), end);
             if (state == null) {
                 throw refused(connection, user, stderr + exec.rest(true))
                         .why("sudo did not respond within " + TIMEOUT.toSeconds() + " s");
@@ -157,7 +157,7 @@ final class SudoShell {
                         throw refused(connection, user, "")
                                 .why("sudo requires a password, but none was given");
                     }
-                    if (connection.isDoubtful()) {
+                    if (connection.hasChangedHostKey()) {
                         throw refused(connection, user, "")
                                 .why(
                                         "sudo requires a password, which is not sent to a host whose key has changed");
@@ -174,7 +174,7 @@ final class SudoShell {
         }
     }
 
-    private static @org.jspecify.annotations.Nullable Turn parseState(
+    private static @org.jspecify.annotations.Nullable State parseState(
             PendingBytes err, byte[] ok, byte[] ask, StringBuilder stderr) {
         String text = new String(err.all(), StandardCharsets.UTF_8);
         int in = text.indexOf(new String(ok, StandardCharsets.US_ASCII));
@@ -186,13 +186,13 @@ final class SudoShell {
                     text.substring(0, asked + prompt.length())
                             .getBytes(StandardCharsets.UTF_8)
                             .length);
-            return Turn.ASKED;
+            return State.ASKED;
         }
         if (in >= 0) {
             err.drop(err.size());
-            return Turn.IN;
+            return State.IN;
         }
-        return err.ended() ? Turn.ENDED : null;
+        return err.ended() ? State.ENDED : null;
     }
 
     static String reason(String output, boolean answered) {
@@ -216,7 +216,7 @@ final class SudoShell {
                         Failure.Kind.UNREACHABLE,
                         "%s: sudo does not allow %s to run as %s"
                                 .formatted(connection.target().name(), connection.user(), user))
-                .help(help(connection.user(), user, connection.byHand(), stderr))
+                .help(help(connection.user(), user, connection.sshCommand(), stderr))
                 .evidence(ShellQuoting.lastLines(stderr, 5));
     }
 

@@ -8,7 +8,7 @@ final class UploadPriority {
     private int priorityUploads;
 
     /** Takes priority until the returned handle is closed. */
-    Passage take() {
+    Permit take() {
         synchronized (this) {
             priorityUploads++;
         }
@@ -21,14 +21,14 @@ final class UploadPriority {
     }
 
     /** Blocks while any priority upload is in progress. */
-    synchronized void give() throws InterruptedException {
+    synchronized void awaitIdle() throws InterruptedException {
         while (priorityUploads > 0) {
             wait();
         }
     }
 
     /** A transfer with priority. */
-    interface Passage extends AutoCloseable {
+    interface Permit extends AutoCloseable {
         @Override
         void close();
     }

@@ -161,7 +161,7 @@ final class MustacheRenderer extends DefaultMustacheFactory {
         }
 
         private static List<Optional<Value>> rounds(Found found) {
-            return found.value.map(v -> found.filling.rounds(found.name, v)).orElse(List.of());
+            return found.value.map(v -> found.filling.iterations(found.name, v)).orElse(List.of());
         }
 
         @Override

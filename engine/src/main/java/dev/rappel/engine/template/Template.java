@@ -123,13 +123,13 @@ public final class Template {
             DiagnosticCollector problems) {
         ValueType given = TemplateCheck.open(type);
         ValueType wanted = TemplateCheck.open(expected);
-        boolean list = given instanceof ValueType.Items;
-        boolean table = given instanceof ValueType.Table || given instanceof ValueType.Fields;
+        boolean list = given instanceof ValueType.ListType;
+        boolean table = given instanceof ValueType.Table || given instanceof ValueType.MapType;
         boolean fits =
                 given == ValueType.Simple.ANY
                         || switch (wanted) {
-                            case ValueType.Items _ -> list;
-                            case ValueType.Table _, ValueType.Fields _ -> table;
+                            case ValueType.ListType _ -> list;
+                            case ValueType.Table _, ValueType.MapType _ -> table;
                             case ValueType.Simple simple ->
                                     simple == ValueType.Simple.ANY || (!list && !table);
                             case ValueType.Choice _ -> !list && !table;
@@ -148,7 +148,7 @@ public final class Template {
                                     place.span(name.from(), name.to()))
                             .label("this is " + TypeNames.name(given));
             problems.add(
-                    table && wanted instanceof ValueType.Items
+                    table && wanted instanceof ValueType.ListType
                             ? error.help(JinjaHints.AS_LIST)
                             : error);
         }
@@ -158,7 +158,7 @@ public final class Template {
             String text, ValueType expected, EmbeddedPosition place, DiagnosticCollector problems) {
         boolean structured =
                 switch (TemplateCheck.open(expected)) {
-                    case ValueType.Items _, ValueType.Table _, ValueType.Fields _ -> true;
+                    case ValueType.ListType _, ValueType.Table _, ValueType.MapType _ -> true;
                     case ValueType.Simple _, ValueType.Choice _, ValueType.Secret _ -> false;
                 };
         if (structured) {

@@ -65,8 +65,8 @@ final class TemplateCheck {
                         notASection(section.name(), type);
                         yield Optional.of(ValueType.Simple.ANY);
                     }
-                    case ValueType.Items list -> Optional.of(list.of());
-                    case ValueType.Table _, ValueType.Fields _ -> Optional.of(type);
+                    case ValueType.ListType list -> Optional.of(list.of());
+                    case ValueType.Table _, ValueType.MapType _ -> Optional.of(type);
                     case ValueType.Secret secret -> Optional.of(secret.of());
                 };
         boolean inner = item.isPresent() && !section.inverted();
@@ -91,7 +91,7 @@ final class TemplateCheck {
     private void text(TemplatePart.Name name, ValueType type) {
         Optional<String> help =
                 switch (open(type)) {
-                    case ValueType.Items _ ->
+                    case ValueType.ListType _ ->
                             Optional.of(
                                     "iterate over it: `{{#"
                                             + name.path()
@@ -100,7 +100,7 @@ final class TemplateCheck {
                                             + "}}`");
                     case ValueType.Table _ ->
                             Optional.of("select one of its values: `" + name.path() + ".…`");
-                    case ValueType.Fields fields ->
+                    case ValueType.MapType fields ->
                             Optional.of(
                                     "select one of its fields: `"
                                             + String.join(
@@ -148,7 +148,7 @@ final class TemplateCheck {
         boolean maybeItemField = false;
         for (ValueType item : items.reversed()) {
             switch (open(item)) {
-                case ValueType.Fields fields -> {
+                case ValueType.MapType fields -> {
                     Optional<ValueType> field =
                             Optional.ofNullable(fields.fields().get(words.getFirst()));
                     if (field.isPresent()) {
@@ -160,10 +160,10 @@ final class TemplateCheck {
                 }
                 case ValueType.Table _ -> maybeItemField = true;
                 case ValueType.Simple simple -> maybeItemField |= simple == ValueType.Simple.ANY;
-                case ValueType.Items _, ValueType.Choice _, ValueType.Secret _ -> {}
+                case ValueType.ListType _, ValueType.Choice _, ValueType.Secret _ -> {}
             }
         }
-        Optional<NameScope.Reached> reached = scope.hosts(name.path());
+        Optional<NameScope.Resolved> reached = scope.resolve(name.path());
         if (reached.isPresent()) {
             used.put(reached.get().declared().name(), reached.get().declared());
             return maybeItemField
@@ -180,7 +180,7 @@ final class TemplateCheck {
     private void unknown(TemplatePart.Name name, List<String> words) {
         Set<String> known = new TreeSet<>(scope.names());
         for (ValueType item : items) {
-            if (open(item) instanceof ValueType.Fields fields) {
+            if (open(item) instanceof ValueType.MapType fields) {
                 known.addAll(fields.fields().keySet());
             }
         }
@@ -239,7 +239,7 @@ final class TemplateCheck {
 
     private static Optional<ValueType> step(ValueType type, String field) {
         return switch (type) {
-            case ValueType.Fields fields ->
+            case ValueType.MapType fields ->
                     Optional.ofNullable(fields.fields().get(field))
                             .or(() ->
                                     fields.open()
@@ -251,23 +251,23 @@ final class TemplateCheck {
                         case ANY -> Optional.of(simple);
                         case VERSION ->
                                 VERSION_PARTS.contains(field)
-                                        ? Optional.of(ValueType.Simple.WHOLE)
+                                        ? Optional.of(ValueType.Simple.INT)
                                         : Optional.empty();
                         default -> Optional.empty();
                     };
-            case ValueType.Items _, ValueType.Choice _, ValueType.Secret _ -> Optional.empty();
+            case ValueType.ListType _, ValueType.Choice _, ValueType.Secret _ -> Optional.empty();
         };
     }
 
     private void unknownField(TemplatePart.Name name, ValueType type, String field) {
-        if (!(type instanceof ValueType.Fields fields)) {
+        if (!(type instanceof ValueType.MapType fields)) {
             Diagnostic error =
                     error(
                             TemplateErrorCode.UNKNOWN_FIELD,
                             TypeNames.name(type) + " has no field `" + field + "`",
                             name);
             problems.add(
-                    type instanceof ValueType.Items ? error.help(JinjaHints.THROUGH_LIST) : error);
+                    type instanceof ValueType.ListType ? error.help(JinjaHints.THROUGH_LIST) : error);
             return;
         }
         problems.add(

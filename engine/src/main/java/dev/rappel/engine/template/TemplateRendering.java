@@ -47,8 +47,8 @@ final class TemplateRendering {
         if (item.isPresent()) {
             return Optional.of(walk(name, item.get(), name.words()));
         }
-        NameScope.Reached reached =
-                scope.hosts(name.path())
+        NameScope.Resolved reached =
+                scope.resolve(name.path())
                         .orElseThrow(() ->
                                 new RenderFailure(
                                         TemplateErrorCode.NO_VALUE,
@@ -78,14 +78,14 @@ final class TemplateRendering {
      */
     Optional<Value> condition(TemplatePart.Name name, List<Value> items) {
         boolean others =
-                !name.isItem() && scope.hosts(name.path()).isEmpty() && item(name, items).isEmpty();
+                !name.isItem() && scope.resolve(name.path()).isEmpty() && item(name, items).isEmpty();
         return others ? Optional.of(new Value.Bool(false)) : find(name, items);
     }
 
     /** Returns the innermost item that has the name's first component as a field. */
     private Optional<Value> item(TemplatePart.Name name, List<Value> items) {
         for (Value item : items.reversed()) {
-            if (opened(item) instanceof Value.Fields fields
+            if (opened(item) instanceof Value.MapValue fields
                     && fields.fields().containsKey(name.words().getFirst())) {
                 return Optional.of(fields);
             }
@@ -105,7 +105,7 @@ final class TemplateRendering {
     private static RenderFailure missing(TemplatePart.Name name, String field, Value around) {
         String first = name.words().getFirst();
         boolean skipped =
-                around instanceof Value.Fields(var fields)
+                around instanceof Value.MapValue(var fields)
                         && fields.get("skipped") instanceof Value.Bool(boolean truth, String _)
                         && truth;
         return skipped
@@ -123,7 +123,7 @@ final class TemplateRendering {
 
     private static Optional<Value> field(Value value, String field) {
         return switch (value) {
-            case Value.Fields fields -> Optional.ofNullable(fields.fields().get(field));
+            case Value.MapValue fields -> Optional.ofNullable(fields.fields().get(field));
             case Value.Scalar scalar when TemplateCheck.VERSION_PARTS.contains(field) ->
                     VersionNumber.parse(scalar.written()).map(v -> part(v, field));
             default -> Optional.empty();
@@ -131,7 +131,7 @@ final class TemplateRendering {
     }
 
     private static Value part(VersionNumber version, String part) {
-        return new Value.Whole(
+        return new Value.Int(
                 switch (part) {
                     case "major" -> version.major();
                     case "minor" -> version.minor();
@@ -157,8 +157,8 @@ final class TemplateRendering {
                             name,
                             "`" + name.path() + "` is null",
                             "give it a value; use `''` for an empty string");
-            case Value.Items _ -> throw notText(name, "a list");
-            case Value.Fields _ -> throw notText(name, "a mapping");
+            case Value.ListValue _ -> throw notText(name, "a list");
+            case Value.MapValue _ -> throw notText(name, "a mapping");
             case Value.Secret inner -> text(name, inner);
         };
     }
@@ -175,16 +175,16 @@ final class TemplateRendering {
      * Returns one entry per iteration of a section. A true boolean yields one iteration without an
      * item.
      */
-    List<Optional<Value>> rounds(TemplatePart.Name name, Value value) {
+    List<Optional<Value>> iterations(TemplatePart.Name name, Value value) {
         return switch (opened(value)) {
             case Value.Bool bool -> bool.truth() ? List.of(Optional.empty()) : List.of();
             case Value.Nothing _ -> List.of();
-            case Value.Items items -> {
+            case Value.ListValue items -> {
                 List<Optional<Value>> all = new ArrayList<>();
                 items.items().forEach(item -> all.add(Optional.of(item)));
                 yield Collections.unmodifiableList(all);
             }
-            case Value.Fields fields ->
+            case Value.MapValue fields ->
                     fields.fields().isEmpty() ? List.of() : List.of(Optional.of(fields));
             case Value.Scalar _ ->
                     throw new RenderFailure(
@@ -192,7 +192,7 @@ final class TemplateRendering {
                             name,
                             "`" + name.path() + "` cannot be used as a section",
                             "a section needs a list, a mapping or a boolean");
-            case Value.Secret inner -> rounds(name, inner);
+            case Value.Secret inner -> iterations(name, inner);
         };
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public final class SecretMasker {
     public static final String MASK = "••••••";
-    static final int SHORTEST = 4;
+    static final int MIN_LENGTH = 4;
     private final Pattern secrets;
 
     public SecretMasker(Collection<String> secrets) {
@@ -24,7 +24,7 @@ public final class SecretMasker {
                 secrets.stream()
                         .flatMap(s -> Stream.concat(Stream.of(s), s.lines()))
                         .map(String::strip)
-                        .filter(s -> s.length() >= SHORTEST)
+                        .filter(s -> s.length() >= MIN_LENGTH)
                         .distinct()
                         .sorted(Comparator.comparingInt(String::length).reversed())
                         .map(Pattern::quote)

@@ -54,9 +54,9 @@ final class SourceLineLayout {
         if (c == '\t') {
             int gap = TAB - column % TAB;
             return new Glyph(at, column, " ".repeat(gap), gap);
-        } else if (TerminalCapabilities.isNamed(c) || !terminal.canEncode(text)) {
+        } else if (TerminalCapabilities.needsEscape(c) || !terminal.canEncode(text)) {
             StringBuilder named = new StringBuilder();
-            text.codePoints().forEach(p -> named.append(TerminalCapabilities.named(p)));
+            text.codePoints().forEach(p -> named.append(TerminalCapabilities.escape(p)));
             return new Glyph(at, column, named.toString(), named.length());
         }
         return new Glyph(at, column, text, widthOf(text));

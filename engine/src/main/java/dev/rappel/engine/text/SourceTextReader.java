@@ -194,20 +194,20 @@ public final class SourceTextReader {
     }
 
     /** Whether the path names a file descriptor of this process, as a shell passes it. */
-    public static boolean isOpen(Path file) {
+    public static boolean isFileDescriptor(Path file) {
         return file.startsWith(FD_DIRECTORY);
     }
 
     /** Whether the path is an inherited pipe, which reaches EOF when its writer exits. */
     private static boolean isProcessSubstitution(Path file) throws IOException {
-        return isOpen(file)
+        return isFileDescriptor(file)
                 && ((Integer) Files.getAttribute(file, "unix:mode") & FILE_TYPE_MASK) == PIPE;
     }
 
     private static Diagnostic missing(Path file, String name) {
         Diagnostic missing =
                 Diagnostic.error(SourceErrorCode.FILE_MISSING, name + " does not exist");
-        if (isOpen(file)) {
+        if (isFileDescriptor(file)) {
             return missing.note(
                             "a process substitution, `<(command)`, exists only for the duration of one command")
                     .help("to run the plan later, write the output to a file first");

@@ -78,16 +78,16 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
         StringBuilder safe = new StringBuilder();
         text.codePoints()
                 .forEach(c -> {
-                    if (c == '\n' || !(isNamed(c) || !canEncode(Character.toString(c)))) {
+                    if (c == '\n' || !(needsEscape(c) || !canEncode(Character.toString(c)))) {
                         safe.appendCodePoint(c);
                     } else {
-                        safe.append(named(c));
+                        safe.append(escape(c));
                     }
                 });
         return safe.toString();
     }
 
-    static boolean isNamed(int c) {
+    static boolean needsEscape(int c) {
         return AllowedCharacters.isControl(c)
                 || (Character.getType(c) == Character.FORMAT && c != 0x200c && c != 0x200d)
                 || c == 0x85
@@ -98,7 +98,7 @@ public record TerminalCapabilities(boolean colour, Charset charset, int width) {
                 || c == '\n';
     }
 
-    static String named(int c) {
+    static String escape(int c) {
         return switch (c) {
             case '\t' -> "\\t";
             case '\r' -> "\\r";

@@ -31,12 +31,12 @@ sealed interface DecodingTarget {
                 return Path.of(((Value.Scalar) open).written());
             }
             return switch (open) {
-                case Value.Whole(long number, _) ->
+                case Value.Int(long number, var _) ->
                         as == int.class || as == Integer.class
                                 ? (Object) (int) number
                                 : (Object) number;
-                case Value.Decimal(double number, _) -> number;
-                case Value.Bool(boolean truth, _) -> truth;
+                case Value.Decimal(double number, var _) -> number;
+                case Value.Bool(boolean truth, var _) -> truth;
                 case Value.Time(Duration duration, _) -> duration;
                 case Value.Text(String text) -> text;
                 default -> open;
@@ -47,12 +47,12 @@ sealed interface DecodingTarget {
     record Many(DecodingTarget of) implements DecodingTarget {
         @Override
         public ValueType type() {
-            return new ValueType.Items(of.type());
+            return new ValueType.ListType(of.type());
         }
 
         @Override
         public Object java(Value value) {
-            return ((Value.Items) value).items().stream().map(of::java).toList();
+            return ((Value.ListValue) value).items().stream().map(of::java).toList();
         }
     }
 
@@ -65,7 +65,7 @@ sealed interface DecodingTarget {
         @Override
         public Object java(Value value) {
             SequencedMap<String, Object> map = new LinkedHashMap<>();
-            ((Value.Fields) value).fields().forEach((k, v) -> map.put(k, of.java(v)));
+            ((Value.MapValue) value).fields().forEach((k, v) -> map.put(k, of.java(v)));
             return java.util.Collections.unmodifiableSequencedMap(map);
         }
     }
@@ -91,7 +91,7 @@ sealed interface DecodingTarget {
 
         @Override
         public Object java(Value value) {
-            return schema.construct((Value.Fields) value);
+            return schema.construct((Value.MapValue) value);
         }
     }
 
@@ -140,10 +140,10 @@ sealed interface DecodingTarget {
     Map<Class<?>, ValueType> SIMPLE =
             Map.ofEntries(
                     Map.entry(String.class, ValueType.Simple.TEXT),
-                    Map.entry(int.class, ValueType.Simple.WHOLE),
-                    Map.entry(Integer.class, ValueType.Simple.WHOLE),
-                    Map.entry(long.class, ValueType.Simple.WHOLE),
-                    Map.entry(Long.class, ValueType.Simple.WHOLE),
+                    Map.entry(int.class, ValueType.Simple.INT),
+                    Map.entry(Integer.class, ValueType.Simple.INT),
+                    Map.entry(long.class, ValueType.Simple.INT),
+                    Map.entry(Long.class, ValueType.Simple.INT),
                     Map.entry(double.class, ValueType.Simple.DECIMAL),
                     Map.entry(Double.class, ValueType.Simple.DECIMAL),
                     Map.entry(boolean.class, ValueType.Simple.BOOL),

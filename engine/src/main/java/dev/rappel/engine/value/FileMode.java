@@ -35,14 +35,14 @@ public record FileMode(int bits, String written) implements Value.Scalar {
         if (octal.matches()) {
             return Optional.of(new FileMode(Integer.parseInt(octal.group(1), 8), written));
         }
-        Optional<Integer> bits = made(0, written);
-        return bits.equals(made(07777, written))
+        Optional<Integer> bits = applySymbolic(0, written);
+        return bits.equals(applySymbolic(07777, written))
                 ? bits.map(b -> new FileMode(b, written))
                 : Optional.empty();
     }
 
     /** Applies a symbolic mode to existing bits; empty if it is malformed. */
-    static Optional<Integer> made(int before, String written) {
+    static Optional<Integer> applySymbolic(int before, String written) {
         int bits = before;
         for (String part : written.split(",", -1)) {
             Matcher clause = CLAUSE.matcher(part);

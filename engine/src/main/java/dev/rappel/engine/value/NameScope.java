@@ -30,8 +30,8 @@ public final class NameScope {
     public record Declared(String name, ValueType type, Optional<SourceSpan> place) {}
 
     /** A declared variable and the fields selected from it, outermost first. */
-    public record Reached(Declared declared, List<String> fields) {
-        public Reached {
+    public record Resolved(Declared declared, List<String> fields) {
+        public Resolved {
             fields = List.copyOf(fields);
         }
     }
@@ -66,7 +66,7 @@ public final class NameScope {
     }
 
     /** Splits a dotted path into its longest declared prefix and the remaining fields. */
-    public Optional<Reached> hosts(String path) {
+    public Optional<Resolved> resolve(String path) {
         for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
             Declared declared = names.get(path.substring(0, end));
             if (declared != null) {
@@ -74,7 +74,7 @@ public final class NameScope {
                         end == path.length()
                                 ? List.of()
                                 : Arrays.asList(path.substring(end + 1).split("\\.", -1));
-                return Optional.of(new Reached(declared, fields));
+                return Optional.of(new Resolved(declared, fields));
             }
         }
         return Optional.empty();

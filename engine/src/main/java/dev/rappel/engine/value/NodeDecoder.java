@@ -75,9 +75,9 @@ public final class NodeDecoder {
             return scalar(scalar, type, as);
         }
         return switch (type) {
-            case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of), path);
+            case ValueType.ListType(ValueType of) -> items(node, DecodingTarget.of(of), path);
             case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of), path);
-            case ValueType.Fields fields -> fields(node, fields, path);
+            case ValueType.MapType fields -> fields(node, fields, path);
             case ValueType.Secret(ValueType of) ->
                     byType(node, of, as, path).map(Value.Secret::new);
             case ValueType.Simple.ANY -> any(node, path);
@@ -106,7 +106,7 @@ public final class NodeDecoder {
             }
             case ScalarConverter.Done(Value value) -> {
                 if ((as == int.class || as == Integer.class)
-                        && value instanceof Value.Whole(long number, _)
+                        && value instanceof Value.Int(long number, var _)
                         && number != (int) number) {
                     problems.add(
                             Diagnostic.error(
@@ -149,7 +149,7 @@ public final class NodeDecoder {
     }
 
     private Optional<Value> items(YamlNode node, DecodingTarget of, String path) {
-        ValueType type = new ValueType.Items(of.type());
+        ValueType type = new ValueType.ListType(of.type());
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
         }
@@ -161,7 +161,7 @@ public final class NodeDecoder {
         for (YamlNode item : sequence.items()) {
             decode(item, of, path + "[" + index++ + "]").ifPresent(values::add);
         }
-        return Optional.of(new Value.Items(values));
+        return Optional.of(new Value.ListValue(values));
     }
 
     private Optional<Value> table(YamlNode node, DecodingTarget of, String path) {
@@ -177,14 +177,14 @@ public final class NodeDecoder {
             String key = entry.key().text();
             decode(entry.value(), of, at(path, key)).ifPresent(v -> fields.put(key, v));
         }
-        return Optional.of(new Value.Fields(fields));
+        return Optional.of(new Value.MapValue(fields));
     }
 
     private static String at(String path, String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    private Optional<Value> fields(YamlNode node, ValueType.Fields type, String path) {
+    private Optional<Value> fields(YamlNode node, ValueType.MapType type, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
         }
@@ -209,7 +209,7 @@ public final class NodeDecoder {
                         missing(mapping, name, expected, "");
                     }
                 });
-        return Optional.of(new Value.Fields(fields));
+        return Optional.of(new Value.MapValue(fields));
     }
 
     private Optional<Value> fields(YamlNode node, RecordSchema<?> schema, String path) {
@@ -244,8 +244,8 @@ public final class NodeDecoder {
                 }
             }
         }
-        schema.onlyOnes().forEach(rule -> onlyOne(mapping, rule));
-        return Optional.of(new Value.Fields(fields));
+        schema.exclusiveGroups().forEach(rule -> onlyOne(mapping, rule));
+        return Optional.of(new Value.MapValue(fields));
     }
 
     private void unknownKey(YamlNode.Scalar key, List<String> known) {

@@ -49,7 +49,7 @@ public record PartlyCheckedArguments<R extends Record>(
         Optional<Value> value =
                 new NodeDecoder(own, s -> false).decode(node, new DecodingTarget.Nested(schema));
         problems.addAll(own);
-        if (own.hasErrors() || !(value.orElse(null) instanceof Value.Fields fields)) {
+        if (own.hasErrors() || !(value.orElse(null) instanceof Value.MapValue fields)) {
             return Optional.empty();
         }
         try {

@@ -65,7 +65,7 @@ public final class RecordSchema<R extends Record> {
     private final SequencedMap<String, Component> components = new LinkedHashMap<>();
     private final SequencedMap<String, DecodingTarget> shapes = new LinkedHashMap<>();
     private final Map<String, Value> defaults = new ConcurrentHashMap<>();
-    private final List<MutuallyExclusive> onlyOnes;
+    private final List<MutuallyExclusive> exclusiveGroups;
 
     private RecordSchema(Class<R> record) {
         this.record = record;
@@ -78,7 +78,7 @@ public final class RecordSchema<R extends Record> {
                 shapes.putAll(whole.shapes);
                 components.putAll(whole.components);
                 declared.putAll(whole.declared);
-                choices.addAll(whole.onlyOnes);
+                choices.addAll(whole.exclusiveGroups);
             } else {
                 String name = snake(part.getName());
                 DecodingTarget shape = DecodingTarget.of(part.getGenericType());
@@ -88,7 +88,7 @@ public final class RecordSchema<R extends Record> {
                 declared.put(name, part);
             }
         }
-        onlyOnes = List.copyOf(choices);
+        exclusiveGroups = List.copyOf(choices);
         try {
             constructor =
                     record.getDeclaredConstructor(
@@ -187,14 +187,14 @@ public final class RecordSchema<R extends Record> {
     }
 
     /** This record as a type that expressions and other records can refer to. */
-    public ValueType.Fields type() {
+    public ValueType.MapType type() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         components.values().forEach(c -> fields.put(c.name, c.type));
-        return new ValueType.Fields(fields, false);
+        return new ValueType.MapType(fields, false);
     }
 
-    List<MutuallyExclusive> onlyOnes() {
-        return onlyOnes;
+    List<MutuallyExclusive> exclusiveGroups() {
+        return exclusiveGroups;
     }
 
     DecodingTarget shape(String name) {
@@ -225,7 +225,7 @@ public final class RecordSchema<R extends Record> {
                 : Optional.of(new PartlyCheckedArguments<>(this, node, decoder.deferred()));
     }
 
-    R construct(Value.Fields fields) {
+    R construct(Value.MapValue fields) {
         List<Object> arguments = new ArrayList<>();
         for (Part part : parts) {
             switch (part) {

@@ -40,7 +40,7 @@ sealed interface ScalarConverter {
             case ValueType.Simple simple -> simple(simple, text, scalar);
             case ValueType.Choice(List<String> words) -> choice(text, words, scalar.secret());
             case ValueType.Secret(ValueType of) -> of(scalar, of);
-            case ValueType.Items _, ValueType.Table _, ValueType.Fields _ ->
+            case ValueType.ListType _, ValueType.Table _, ValueType.MapType _ ->
                     structure(text, type, scalar);
         };
     }
@@ -53,8 +53,8 @@ sealed interface ScalarConverter {
                     text.isEmpty() || text.indexOf('\0') >= 0
                             ? wrong(type, scalar)
                             : new Done(new Value.Text(text));
-            case WHOLE ->
-                    YamlScalarRules.resolve(text) instanceof Value.Whole number
+            case INT ->
+                    YamlScalarRules.resolve(text) instanceof Value.Int number
                             ? new Done(number)
                             : wrong(type, scalar);
             case DECIMAL -> decimal(text, scalar);
@@ -77,7 +77,7 @@ sealed interface ScalarConverter {
                             FileMode.parse(text),
                             type,
                             scalar,
-                            FileMode.made(0644, text).stream()
+                            FileMode.applySymbolic(0644, text).stream()
                                     .map(b ->
                                             "the result depends on the current mode; a file with 0644 would get `"
                                                     + FileMode.octal(b)
@@ -168,7 +168,7 @@ sealed interface ScalarConverter {
     private static ScalarConverter decimal(String text, YamlNode.Scalar scalar) {
         return switch (YamlScalarRules.resolve(text)) {
             case Value.Decimal number -> new Done(number);
-            case Value.Whole(long number, String written) ->
+            case Value.Int(long number, String written) ->
                     new Done(new Value.Decimal(number, written));
             default -> wrong(ValueType.Simple.DECIMAL, scalar);
         };
@@ -199,7 +199,7 @@ sealed interface ScalarConverter {
 
     private static ScalarConverter structure(String text, ValueType type, YamlNode.Scalar scalar) {
         List<String> help = new ArrayList<>();
-        if (type instanceof ValueType.Items(ValueType of) && !(of instanceof ValueType.Fields)) {
+        if (type instanceof ValueType.ListType(ValueType of) && !(of instanceof ValueType.MapType)) {
             help.add(
                     scalar.secret()
                             ? "write a list: [ … ]"

@@ -20,11 +20,11 @@ public final class UntypedDecoder {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalars.apply(scalar);
             case YamlNode.Sequence(List<YamlNode> items, _) ->
-                    new Value.Items(items.stream().map(i -> fromNode(i, scalars)).toList());
+                    new Value.ListValue(items.stream().map(i -> fromNode(i, scalars)).toList());
             case YamlNode.Mapping(List<YamlNode.Entry> entries, _) -> {
                 SequencedMap<String, Value> fields = new LinkedHashMap<>();
                 entries.forEach(e -> fields.put(e.key().text(), fromNode(e.value(), scalars)));
-                yield new Value.Fields(fields);
+                yield new Value.MapValue(fields);
             }
         };
     }
@@ -44,12 +44,12 @@ public final class UntypedDecoder {
      */
     public static Value map(Value value, UnaryOperator<Value> leaf) {
         return switch (value) {
-            case Value.Items(List<Value> items) ->
-                    new Value.Items(items.stream().map(i -> map(i, leaf)).toList());
-            case Value.Fields(var fields) -> {
+            case Value.ListValue(List<Value> items) ->
+                    new Value.ListValue(items.stream().map(i -> map(i, leaf)).toList());
+            case Value.MapValue(var fields) -> {
                 SequencedMap<String, Value> mapped = new LinkedHashMap<>();
                 fields.forEach((name, field) -> mapped.put(name, map(field, leaf)));
-                yield new Value.Fields(mapped);
+                yield new Value.MapValue(mapped);
             }
             case Value.Scalar _, Value.Secret _, Value.Nothing _ -> leaf.apply(value);
         };
@@ -60,15 +60,15 @@ public final class UntypedDecoder {
         return switch (value) {
             case Value.Text(String text) ->
                     text.isEmpty() ? "an empty string" : "the string " + quote(text);
-            case Value.Whole whole -> "the number " + shorten(whole.written());
+            case Value.Int whole -> "the number " + shorten(whole.written());
             case Value.Decimal decimal -> "the number " + shorten(decimal.written());
             case Value.Bool bool -> "the boolean " + bool.written();
             case Value.Time time -> "the duration " + time.written();
             case VersionNumber version -> "the version " + shorten(version.written());
             case DataSize size -> "the size " + size.written();
             case FileMode mode -> "the mode " + mode.written();
-            case Value.Items _ -> "a list";
-            case Value.Fields _ -> "a mapping";
+            case Value.ListValue _ -> "a list";
+            case Value.MapValue _ -> "a mapping";
             case Value.Nothing _ -> "null";
             case Value.Secret _ -> "a secret";
         };

@@ -16,7 +16,7 @@ import java.util.SequencedMap;
 public sealed interface Value {
     /** A value that can be interpolated into a string. */
     sealed interface Scalar extends Value
-            permits Text, Whole, Decimal, Bool, Time, VersionNumber, DataSize, FileMode {
+            permits Text, Int, Decimal, Bool, Time, VersionNumber, DataSize, FileMode {
         /** The characters as the user wrote them, without quotes. */
         String written();
     }
@@ -28,8 +28,8 @@ public sealed interface Value {
         }
     }
 
-    record Whole(long number, String written) implements Scalar {
-        public Whole(long number) {
+    record Int(long number, String written) implements Scalar {
+        public Int(long number) {
             this(number, Long.toString(number));
         }
     }
@@ -64,15 +64,15 @@ public sealed interface Value {
     }
 
     /** A list. */
-    record Items(List<Value> items) implements Value {
-        public Items {
+    record ListValue(List<Value> items) implements Value {
+        public ListValue {
             items = List.copyOf(items);
         }
     }
 
     /** A mapping from names to values, in the order of the file. */
-    record Fields(SequencedMap<String, Value> fields) implements Value {
-        public Fields {
+    record MapValue(SequencedMap<String, Value> fields) implements Value {
+        public MapValue {
             fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
         }
     }

@@ -9,7 +9,7 @@ public final class ValueText {
     private ValueText() {}
 
     /** Each value with its name: {@code rc = 1, text = "no"}. */
-    public static String line(Value.Fields values) {
+    public static String line(Value.MapValue values) {
         return values.fields().entrySet().stream()
                 .map(e -> e.getKey() + " = " + line(e.getValue()))
                 .collect(Collectors.joining(", "));
@@ -26,11 +26,11 @@ public final class ValueText {
             case Value.Scalar scalar -> scalar.written();
             case Value.Nothing _ -> "null";
             case Value.Secret _ -> Value.Secret.MASK;
-            case Value.Items(var items) ->
+            case Value.ListValue(var items) ->
                     items.stream()
                             .map(ValueText::whole)
                             .collect(Collectors.joining(", ", "[", "]"));
-            case Value.Fields(var fields) ->
+            case Value.MapValue(var fields) ->
                     fields.entrySet().stream()
                             .map(e -> e.getKey() + ": " + whole(e.getValue()))
                             .collect(Collectors.joining(", ", "{", "}"));

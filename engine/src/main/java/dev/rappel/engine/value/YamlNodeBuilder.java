@@ -109,10 +109,10 @@ final class YamlNodeBuilder {
     }
 
     private void checkValues(long number, SourceSpan at) {
-        if (number > YamlReader.MOST_VALUES) {
+        if (number > YamlReader.MAX_VALUES) {
             throw refused(
                     YamlErrorCode.TOO_MANY_VALUES,
-                    "more than " + YamlReader.MOST_VALUES + " values",
+                    "more than " + YamlReader.MAX_VALUES + " values",
                     at,
                     "values that aliases repeat are counted each time");
         }
@@ -269,10 +269,10 @@ final class YamlNodeBuilder {
 
     private int enter(NodeEvent event, boolean tagged, int depth) {
         int start = contentStart(event, tagged);
-        if (depth > YamlReader.DEEPEST) {
+        if (depth > YamlReader.MAX_DEPTH) {
             throw refused(
                     YamlErrorCode.TOO_DEEP,
-                    "nested deeper than " + YamlReader.DEEPEST + " levels",
+                    "nested deeper than " + YamlReader.MAX_DEPTH + " levels",
                     source.span(start, start),
                     "the file may come from a broken or malicious generator");
         }

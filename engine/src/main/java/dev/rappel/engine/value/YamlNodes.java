@@ -53,16 +53,16 @@ public final class YamlNodes {
             case Value.Nothing _ ->
                     new YamlNode.Scalar("null", YamlNode.Style.PLAIN, secret, true, at);
             case Value.Text(String text) -> text(text, secret, at);
-            case Value.Whole(_, String written) -> plain(written, secret, at);
+            case Value.Int(_, String written) -> plain(written, secret, at);
             case Value.Decimal(_, String written) -> plain(written, secret, at);
             case Value.Bool(_, String written) -> plain(written, secret, at);
             case Value.Time(_, String written) -> text(written, secret, at);
             case VersionNumber version -> text(version.written(), secret, at);
             case DataSize size -> text(size.written(), secret, at);
             case FileMode mode -> text(mode.written(), secret, at);
-            case Value.Items(List<Value> items) ->
+            case Value.ListValue(List<Value> items) ->
                     new YamlNode.Sequence(items.stream().map(i -> of(i, secret, at)).toList(), at);
-            case Value.Fields fields ->
+            case Value.MapValue fields ->
                     new YamlNode.Mapping(
                             fields.fields().entrySet().stream()
                                     .map(e -> entry(e, secret, at))

@@ -49,10 +49,10 @@ public final class YamlReader {
     }
 
     /** The maximum number of values in a document, with aliases expanded. */
-    static final int MOST_VALUES = 1_000_000;
+    static final int MAX_VALUES = 1_000_000;
 
     /** The maximum nesting depth of collections. */
-    static final int DEEPEST = 50;
+    static final int MAX_DEPTH = 50;
 
     static {
         // JSON and PyYAML accept an escaped slash; this map is how SnakeYAML is extended.

@@ -64,7 +64,7 @@ public final class YamlScalarRules {
         Optional<BigInteger> whole = whole(plain);
         if (whole.isPresent()) {
             return whole.get().bitLength() < Long.SIZE
-                    ? new Value.Whole(whole.get().longValueExact(), plain)
+                    ? new Value.Int(whole.get().longValueExact(), plain)
                     : new Value.Decimal(whole.get().doubleValue(), plain);
         } else if (DECIMAL.matcher(plain).matches()) {
             return decimal(plain);

@@ -43,7 +43,7 @@ final class ReleasedJournalTest {
     @Test
     void a_downgrade_killed_between_two_members() throws Exception {
         RecordedRun run = run("killed");
-        assertThat(run.state()).isInstanceOf(RecordedRun.State.BrokenOff.class);
+        assertThat(run.state()).isInstanceOf(RecordedRun.State.Killed.class);
         assertThat(run.plan().changes()).isTrue();
         assertThat(run.hosts())
                 .containsExactly(

@@ -149,7 +149,7 @@ final class ExpressionTest {
 
     @Test
     void a_name_without_a_value_fails_only_where_it_is_needed() {
-        NameBindings few = NameBindings.of(Map.of("count", new Value.Whole(1)));
+        NameBindings few = NameBindings.of(Map.of("count", new Value.Int(1)));
         assertThat(Samples.expression("count == 1 || name == ''").evaluate(few))
                 .isEqualTo(new EvaluationResult.Known(new Value.Bool(true)));
         assertThat(code(Samples.expression("count == 2 || name == ''").evaluate(few)))
@@ -223,7 +223,7 @@ final class ExpressionTest {
                 "size", "double", "dyn", "null_type", "matches", "google", "bytes", "has", "all"
             })
     void a_variable_may_be_called_like_a_type_or_a_function(String name) {
-        NameScope scope = NameScope.empty().with(name, ValueType.Simple.WHOLE);
+        NameScope scope = NameScope.empty().with(name, ValueType.Simple.INT);
         DiagnosticCollector problems = new DiagnosticCollector();
         Expression expression =
                 Expression.compile(
@@ -233,7 +233,7 @@ final class ExpressionTest {
                                 ValueType.Simple.BOOL,
                                 problems)
                         .orElseThrow(() -> new AssertionError(problems.sorted().toString()));
-        assertThat(expression.evaluate(NameBindings.of(Map.of(name, new Value.Whole(4)))))
+        assertThat(expression.evaluate(NameBindings.of(Map.of(name, new Value.Int(4)))))
                 .isEqualTo(new EvaluationResult.Known(new Value.Bool(true)));
     }
 

@@ -20,18 +20,18 @@ final class Samples {
                     .with("db.version", Simple.VERSION)
                     .with("db.size", Simple.SIZE)
                     .with("db.lag", Simple.DURATION)
-                    .with("count", Simple.WHOLE)
-                    .with("zero", Simple.WHOLE)
+                    .with("count", Simple.INT)
+                    .with("zero", Simple.INT)
                     .with("load", Simple.DECIMAL)
                     .with("name", Simple.TEXT)
                     .with("role", new ValueType.Choice(List.of("leader", "follower", "learner")))
-                    .with("hosts", new ValueType.Items(Simple.TEXT))
-                    .with("ports", new ValueType.Table(Simple.WHOLE))
-                    .with("result", fields(false, Map.of("rc", Simple.WHOLE)))
-                    .with("answer", fields(true, Map.of("code", Simple.WHOLE)))
+                    .with("hosts", new ValueType.ListType(Simple.TEXT))
+                    .with("ports", new ValueType.Table(Simple.INT))
+                    .with("result", fields(false, Map.of("rc", Simple.INT)))
+                    .with("answer", fields(true, Map.of("code", Simple.INT)))
                     .with(
                             "members",
-                            new ValueType.Items(fields(false, Map.of("ready", Simple.BOOL))))
+                            new ValueType.ListType(fields(false, Map.of("ready", Simple.BOOL))))
                     .with("anything", Simple.ANY)
                     .with("token", new ValueType.Secret(Simple.TEXT));
 
@@ -41,20 +41,20 @@ final class Samples {
                     Map.entry("db.version", new Value.Decimal(3.1, "3.10")),
                     Map.entry("db.size", new Value.Text("2GiB")),
                     Map.entry("db.lag", new Value.Text("1m30s")),
-                    Map.entry("count", new Value.Whole(3)),
-                    Map.entry("zero", new Value.Whole(0)),
+                    Map.entry("count", new Value.Int(3)),
+                    Map.entry("zero", new Value.Int(0)),
                     Map.entry("load", new Value.Decimal(0.5)),
                     Map.entry("name", new Value.Text("n1")),
                     Map.entry("role", new Value.Text("leader")),
                     Map.entry("hosts", list(new Value.Text("a"), new Value.Text("b"))),
-                    Map.entry("ports", table(Map.of("client", new Value.Whole(2379)))),
-                    Map.entry("result", table(Map.of("rc", new Value.Whole(0)))),
+                    Map.entry("ports", table(Map.of("client", new Value.Int(2379)))),
+                    Map.entry("result", table(Map.of("rc", new Value.Int(0)))),
                     Map.entry(
                             "answer",
                             table(
                                     Map.of(
                                             "code",
-                                            new Value.Whole(200),
+                                            new Value.Int(200),
                                             "by",
                                             new Value.Text("n1")))),
                     Map.entry(
@@ -81,14 +81,14 @@ final class Samples {
     }
 
     static ValueType fields(boolean open, Map<String, ValueType> fields) {
-        return new ValueType.Fields(new java.util.TreeMap<>(fields), open);
+        return new ValueType.MapType(new java.util.TreeMap<>(fields), open);
     }
 
     static Value list(Value... items) {
-        return new Value.Items(List.of(items));
+        return new Value.ListValue(List.of(items));
     }
 
     static Value table(Map<String, Value> fields) {
-        return new Value.Fields(new LinkedHashMap<>(fields));
+        return new Value.MapValue(new LinkedHashMap<>(fields));
     }
 }

@@ -49,6 +49,6 @@ final class GroupAndHostVarsReaderTest {
         Inventory inventory = read();
         assertThat(inventory.hosts())
                 .extracting(host -> inventory.vars(host).value("port").orElseThrow())
-                .containsExactly(new Value.Whole(80), new Value.Whole(80));
+                .containsExactly(new Value.Int(80), new Value.Int(80));
     }
 }

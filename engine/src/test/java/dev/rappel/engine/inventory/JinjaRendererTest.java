@@ -125,7 +125,7 @@ final class JinjaRendererTest {
 
     @Test
     void a_value_keeps_its_kind_and_a_secret_stays_one() {
-        assertThat(render("{{ n }}")).isEqualTo(new Value.Whole(5));
+        assertThat(render("{{ n }}")).isEqualTo(new Value.Int(5));
         assertThat(render("{{ user | default(omit) }}")).isEqualTo(new Value.Nothing());
         assertThat(render("{{ pw }}")).isEqualTo(new Value.Secret(new Value.Text("hunter2")));
         assertThat(render("{{ 'a' ~ pw }}-"))
@@ -150,11 +150,11 @@ final class JinjaRendererTest {
                     {{ 1 if n + 1 == 6 else 2 }}     ; 1
                     """)
     void integers_are_converted_and_added(String template, long expected) {
-        assertThat(render(template)).isEqualTo(new Value.Whole(expected));
+        assertThat(render(template)).isEqualTo(new Value.Int(expected));
     }
 
     @Test
     void a_sum_with_a_secret_is_secret() {
-        assertThat(render("{{ pw | int + 1 }}")).isEqualTo(new Value.Secret(new Value.Whole(1)));
+        assertThat(render("{{ pw | int + 1 }}")).isEqualTo(new Value.Secret(new Value.Int(1)));
     }
 }

@@ -184,7 +184,7 @@ final class OrdinaryInventoryTest {
         write("group_vars/all.yml", "port: 1\nother: 2\nport: 3\n");
         Inventory inventory = files("hosts");
         assertThat(inventory.vars(inventory.host("h1").orElseThrow()).value("port"))
-                .contains(new Value.Whole(3));
+                .contains(new Value.Int(3));
         assertThat(problems.hasErrors()).isFalse();
         assertThat(problems.sorted()).singleElement().asString().contains("port");
         yaml("etcd: {hosts: {e1: }}\netcd: {hosts: {e2: }}\n");
@@ -229,7 +229,7 @@ final class OrdinaryInventoryTest {
         VariableLayers vars = inventory.vars(host);
         assertThat(ConnectionSettings.of(host, vars, problems).address()).isEqualTo("10.0.0.1");
         assertThat(vars.find("token").orElseThrow().variable().isEncrypted()).isTrue();
-        assertThat(vars.value("ports")).contains(new Value.Items(List.of(new Value.Text("{1}"))));
+        assertThat(vars.value("ports")).contains(new Value.ListValue(List.of(new Value.Text("{1}"))));
         assertThat(problems.sorted()).isEmpty();
     }
 

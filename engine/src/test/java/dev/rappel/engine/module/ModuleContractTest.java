@@ -37,7 +37,7 @@ final class ModuleContractTest {
                                         "word", ValueType.Simple.TEXT, "What stands there."))
                         .publishes(
                                 new DeclaredOutput(
-                                        "word.length", ValueType.Simple.WHOLE, "In characters."));
+                                        "word.length", ValueType.Simple.INT, "In characters."));
 
         @Override
         public ModuleSpec<WordArguments> spec() {
@@ -80,7 +80,7 @@ final class ModuleContractTest {
         }
 
         @Override
-        public Value.Fields act(HostAccess host, ModuleCall<WordArguments> call, Act act)
+        public Value.MapValue act(HostAccess host, ModuleCall<WordArguments> call, Act act)
                 throws Failure, InterruptedException {
             for (Step step : act.steps()) {
                 if (step instanceof Step.Run(Script script) && !host.run(script).ok()) {
@@ -107,21 +107,21 @@ final class ModuleContractTest {
         }
 
         @Override
-        public Value.Fields result(Standing state, ModuleCall<WordArguments> call) {
+        public Value.MapValue result(Standing state, ModuleCall<WordArguments> call) {
             return fields("word", state.word().orElse(""));
         }
 
         @Override
-        public Value.Fields facts(Standing state) {
-            return new Value.Fields(
+        public Value.MapValue facts(Standing state) {
+            return new Value.MapValue(
                     new LinkedHashMap<>(
                             Map.of(
                                     "word.length",
-                                    new Value.Whole(state.word().orElse("").length()))));
+                                    new Value.Int(state.word().orElse("").length()))));
         }
 
-        private static Value.Fields fields(String name, String text) {
-            return new Value.Fields(new LinkedHashMap<>(Map.of(name, text(text))));
+        private static Value.MapValue fields(String name, String text) {
+            return new Value.MapValue(new LinkedHashMap<>(Map.of(name, text(text))));
         }
 
         private static Value text(String text) {

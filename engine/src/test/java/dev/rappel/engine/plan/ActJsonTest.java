@@ -32,15 +32,15 @@ final class ActJsonTest {
         return JSON.readTree(JSON.writeValueAsString(node));
     }
 
-    private static Value.Fields fields(Map<String, Value> fields) {
-        return new Value.Fields(new LinkedHashMap<>(fields));
+    private static Value.MapValue fields(Map<String, Value> fields) {
+        return new Value.MapValue(new LinkedHashMap<>(fields));
     }
 
     private static List<Value> everyKindOfValue() {
         return List.of(
                 new Value.Text("a \"b\" \n ü"),
-                new Value.Whole(7),
-                new Value.Whole(8, "0o10"),
+                new Value.Int(7),
+                new Value.Int(8, "0o10"),
                 new Value.Decimal(3.1, "3.10"),
                 new Value.Bool(true),
                 new Value.Bool(false, "no"),
@@ -49,7 +49,7 @@ final class ActJsonTest {
                 DataSize.parse("512MB").orElseThrow(),
                 FileMode.parse("0644").orElseThrow(),
                 new Value.Nothing(),
-                new Value.Items(List.of(new Value.Text("x"), new Value.Nothing())),
+                new Value.ListValue(List.of(new Value.Text("x"), new Value.Nothing())),
                 fields(Map.of("$time", new Value.Text("not a time"))),
                 fields(Map.of()));
     }

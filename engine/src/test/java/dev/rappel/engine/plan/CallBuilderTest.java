@@ -45,11 +45,11 @@ final class CallBuilderTest {
                         new LocalFileDigestCache(),
                         new KnownSecrets(),
                         last);
-        TemplatedValue given = new TemplatedValue.Known(new Value.Whole(written), place);
+        TemplatedValue given = new TemplatedValue.Known(new Value.Int(written), place);
         builder.add(
                 "seconds",
                 SPEC.argument("seconds"),
-                new TemplatedValue.Offered("wait_seconds", given));
+                new TemplatedValue.Fallback("wait_seconds", given));
         return builder.arguments(place).orElseThrow();
     }
 
@@ -59,13 +59,13 @@ final class CallBuilderTest {
 
     @Test
     void an_argument_uses_its_default_if_its_variable_is_undefined() {
-        assertThat(seconds(Map.of("wait_seconds", new Value.Whole(3)))).isEqualTo(3);
+        assertThat(seconds(Map.of("wait_seconds", new Value.Int(3)))).isEqualTo(3);
         assertThat(seconds(Map.of())).isEqualTo(7);
     }
 
     @Test
     void arguments_are_decoded_once_for_all_hosts_that_have_the_same() {
-        Map<String, Value> given = Map.of("wait_seconds", new Value.Whole(1));
+        Map<String, Value> given = Map.of("wait_seconds", new Value.Int(1));
         Arguments first = arguments(given, 3);
         assertThat(arguments(given, 3)).isSameAs(first);
         assertThat(arguments(given, 4).seconds()).isEqualTo(4);
@@ -86,7 +86,7 @@ final class CallBuilderTest {
                         last);
         Value path = new Value.Text(key.toString());
         builder.add("src", spec.argument("src"), new TemplatedValue.Known(path, SOURCE.span(0, 1)));
-        assertThat(builder.wrong().orElseThrow().title()).contains("encrypted");
+        assertThat(builder.error().orElseThrow().title()).contains("encrypted");
     }
 
     @Test

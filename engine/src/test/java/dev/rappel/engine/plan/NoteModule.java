@@ -100,7 +100,7 @@ final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State>
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<Arguments> call, Act act) {
+    public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act) {
         throw new IllegalStateException("a plan does nothing");
     }
 
@@ -112,18 +112,18 @@ final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State>
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<Arguments> call) {
+    public Value.MapValue result(State state, ModuleCall<Arguments> call) {
         return fields("text", state);
     }
 
     @Override
-    public Value.Fields facts(State state) {
+    public Value.MapValue facts(State state) {
         return fields("note.text", state);
     }
 
-    private static Value.Fields fields(String name, State state) {
+    private static Value.MapValue fields(String name, State state) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         state.text().ifPresent(t -> fields.put(name, new Value.Text(t)));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 }

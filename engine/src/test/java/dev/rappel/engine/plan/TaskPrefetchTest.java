@@ -189,7 +189,7 @@ final class TaskPrefetchTest {
         }
 
         @Override
-        public Value.Fields act(HostAccess host, ModuleCall<Arguments> call, Act act) {
+        public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act) {
             return ModuleCall.nothing();
         }
 
@@ -199,10 +199,10 @@ final class TaskPrefetchTest {
         }
 
         @Override
-        public Value.Fields result(String state, ModuleCall<Arguments> call) {
+        public Value.MapValue result(String state, ModuleCall<Arguments> call) {
             LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
             fields.put("out", new Value.Text(state));
-            return new Value.Fields(fields);
+            return new Value.MapValue(fields);
         }
     }
 }

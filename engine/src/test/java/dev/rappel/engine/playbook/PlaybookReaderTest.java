@@ -133,7 +133,7 @@ final class PlaybookReaderTest {
         Value curl = new Value.Text("curl");
         NameBindings names =
                 NameBindings.of(
-                        Map.of("one", jq, "many", new Value.Items(List.of(jq, curl)), "item", jq));
+                        Map.of("one", jq, "many", new Value.ListValue(List.of(jq, curl)), "item", jq));
         assertThat(playbook.plays().getFirst().tasks())
                 .extracting(task -> TemplatedValueEvaluator.evaluate(given(task, "name"), names))
                 .containsExactly(
@@ -145,7 +145,7 @@ final class PlaybookReaderTest {
     }
 
     private static EvaluationResult known(Value... items) {
-        return new EvaluationResult.Known(new Value.Items(List.of(items)));
+        return new EvaluationResult.Known(new Value.ListValue(List.of(items)));
     }
 
     @Test
@@ -206,7 +206,7 @@ final class PlaybookReaderTest {
         assertThat(TemplatedValueEvaluator.evaluate(given(task, "port"), bindings))
                 .isInstanceOfSatisfying(
                         EvaluationResult.Known.class,
-                        known -> assertThat(((Value.Whole) known.value()).number()).isEqualTo(82));
+                        known -> assertThat(((Value.Int) known.value()).number()).isEqualTo(82));
     }
 
     @Test
@@ -296,9 +296,9 @@ final class PlaybookReaderTest {
         NameBindings names =
                 play.names().bindings(host, List.of(), NameBindings.of(java.util.Map.of()));
         assertThat(TemplatedValueEvaluator.evaluate(given(play.tasks().getFirst(), "port"), names))
-                .isEqualTo(new EvaluationResult.Known(new Value.Whole(8)));
+                .isEqualTo(new EvaluationResult.Known(new Value.Int(8)));
         assertThat(TemplatedValueEvaluator.evaluate(given(play.tasks().getLast(), "port"), names))
-                .isEqualTo(new EvaluationResult.Known(new Value.Whole(9)));
+                .isEqualTo(new EvaluationResult.Known(new Value.Int(9)));
         assertThat(playbook.plays().getLast().tasks().getFirst().arguments())
                 .doesNotContainKey("port");
     }

@@ -42,7 +42,7 @@ final class SampleModules {
             List.of(
                     ModuleSpec.of("run", RunArguments.class, "Runs.", "")
                             .results(
-                                    new DeclaredOutput("rc", ValueType.Simple.WHOLE, "Status."),
+                                    new DeclaredOutput("rc", ValueType.Simple.INT, "Status."),
                                     new DeclaredOutput("stdout", ValueType.Simple.TEXT, "Output."))
                             .publishes(
                                     new DeclaredOutput(

@@ -184,7 +184,7 @@ public final class Samples {
         TaskPlace conf = new TaskPlace(1, 0, 0, "h2", "The configuration");
         TaskPlace start = new TaskPlace(1, 2, 0, "h2", "It runs what is installed");
         TaskPlace start3 = new TaskPlace(1, 2, 0, "h3", "It runs what is installed");
-        Value.Fields seen = new Value.Fields(new LinkedHashMap<>());
+        Value.MapValue seen = new Value.MapValue(new LinkedHashMap<>());
         Failure failure =
                 Failure.of(Failure.Kind.FAILED, "hello.service did not start")
                         .why("its main process ended with status 1 after 0.2 s")

@@ -131,7 +131,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<Arguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act)
             throws Failure, InterruptedException {
         StepRunner.run(host, "it failed", act.steps());
         return output("output-of-" + host.name());
@@ -145,11 +145,11 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     }
 
     @Override
-    public Value.Fields result(Boolean state, ModuleCall<Arguments> call) {
+    public Value.MapValue result(Boolean state, ModuleCall<Arguments> call) {
         return call.done().orElseGet(() -> output(""));
     }
 
-    private static Value.Fields output(String text) {
-        return new Value.Fields(new LinkedHashMap<>(Map.of("output", new Value.Text(text))));
+    private static Value.MapValue output(String text) {
+        return new Value.MapValue(new LinkedHashMap<>(Map.of("output", new Value.Text(text))));
     }
 }

@@ -70,7 +70,7 @@ final class EventQueueTest {
                     }
 
                     @Override
-                    public Duration patience() {
+                    public Duration drainTimeout() {
                         return Duration.ofMillis(50);
                     }
                 };

@@ -33,7 +33,7 @@ final class GuardVerdictExpiryTest {
 
     @Test
     void a_script_is_rejected_when_late_or_after_a_reboot() throws Exception {
-        Ended refused = new Ended(GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.OLD);
+        Ended refused = new Ended(GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.EXPIRED_MESSAGE);
         assertThat(sh(ACTS, uptime() - 100)).isEqualTo(refused);
         assertThat(sh(ACTS, uptime() + 100)).isEqualTo(refused);
     }

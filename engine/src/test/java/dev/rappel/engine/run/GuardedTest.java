@@ -150,12 +150,12 @@ final class GuardedTest {
     void a_waiting_host_reports_the_lock_holder() throws Exception {
         DisruptionMutex locks = new DisruptionMutex();
         CountDownLatch said = new CountDownLatch(1);
-        DisruptionMutex.Held first = locks.take(List.of("h1", "h2"), "h1", _ -> {});
+        DisruptionMutex.Held first = locks.acquire(List.of("h1", "h2"), "h1", _ -> {});
         Thread other =
                 Thread.ofVirtual()
                         .start(() -> {
                             try (DisruptionMutex.Held _ =
-                                    locks.take(
+                                    locks.acquire(
                                             List.of("h1", "h2"),
                                             "h2",
                                             what -> {

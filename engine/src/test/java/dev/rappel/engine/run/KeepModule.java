@@ -146,7 +146,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<Arguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act)
             throws Failure, InterruptedException {
         String mode = call.args().mode();
         if (act.equals(OUST)) {
@@ -226,15 +226,15 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<Arguments> call) {
-        return new Value.Fields(fields("text", state.value().orElse("")));
+    public Value.MapValue result(State state, ModuleCall<Arguments> call) {
+        return new Value.MapValue(fields("text", state.value().orElse("")));
     }
 
     @Override
-    public Value.Fields facts(State state) {
+    public Value.MapValue facts(State state) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("keep.leads", new Value.Bool(state.leads()));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
     /** Requires all hosts of the partition to be up; a guest on this host has a remedy. */
@@ -246,7 +246,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
                 return new GuardVerdict.Denied(
                         other.name() + " is down",
                         "mend it first",
-                        new Value.Fields(fields("down", other.name())));
+                        new Value.MapValue(fields("down", other.name())));
             }
         }
         if (call.args().mode().equals("ousts") && read(host, "guest").isPresent()) {
@@ -258,7 +258,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
                     Optional.of(OUST));
         }
         return call.args().mode().equals("away")
-                ? new GuardVerdict.Allowed(new Value.Fields(fields("down", "none")))
+                ? new GuardVerdict.Allowed(new Value.MapValue(fields("down", "none")))
                 : GuardVerdict.UNCONDITIONAL;
     }
 

@@ -182,7 +182,7 @@ final class MemoryHosts implements Hosts {
             }
             if (uptime - asked > Long.parseLong(word(script, "rappel_good"))) {
                 return new ScriptResult(
-                        GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.OLD + "\n");
+                        GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.EXPIRED_MESSAGE + "\n");
             }
         }
         if (script.text().startsWith("# ")) {

@@ -49,8 +49,8 @@ final class PhaseModule implements Module<PhaseModule.Arguments, String> {
     }
 
     @Override
-    public Value.Fields result(String observed, ModuleCall<Arguments> call) {
-        return new Value.Fields(
+    public Value.MapValue result(String observed, ModuleCall<Arguments> call) {
+        return new Value.MapValue(
                 new LinkedHashMap<>(
                         Map.of("name", new Value.Text(call.resumedText("name").orElse(observed)))));
     }

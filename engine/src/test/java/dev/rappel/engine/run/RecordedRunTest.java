@@ -107,7 +107,7 @@ final class RecordedRunTest {
     void a_run_that_could_not_write_its_journal_was_not_killed() throws Exception {
         trial.run(ROLL);
         RecordedRun.State killed = killedAfter("act_started", 1).state();
-        assertThat(killed).isInstanceOf(RecordedRun.State.BrokenOff.class);
+        assertThat(killed).isInstanceOf(RecordedRun.State.Killed.class);
         assertThat(with("\"event\":\"journal_broken\",\"why\":\"No space left\"").state())
                 .isInstanceOfSatisfying(
                         RecordedRun.State.Ended.class,
@@ -129,7 +129,7 @@ final class RecordedRunTest {
     void a_killed_run_lists_its_unfinished_changes() throws Exception {
         trial.run(ROLL);
         RecordedRun early = killedAfter("run_started", 1);
-        assertThat(early.state()).isInstanceOf(RecordedRun.State.BrokenOff.class);
+        assertThat(early.state()).isInstanceOf(RecordedRun.State.Killed.class);
         assertThat(standings(early))
                 .containsExactly(HostStatus.UNTOUCHED, HostStatus.UNTOUCHED, HostStatus.UNTOUCHED);
 

@@ -103,7 +103,7 @@ final class Trial {
     private final Prompter ask =
             new Prompter() {
                 @Override
-                public boolean somebody() {
+                public boolean isInteractive() {
                     return answer.isPresent();
                 }
 
@@ -166,7 +166,7 @@ final class Trial {
 
     /** Returns the changes that would be unfinished if the run ended now. */
     List<String> halfDone() {
-        return runner.orElseThrow().halfDone();
+        return runner.orElseThrow().unfinishedChanges();
     }
 
     void putEverywhere(String key, String value) {

@@ -46,7 +46,7 @@ final class ObservationCacheTest {
     @Test
     void a_possible_change_invalidates_the_cache() throws Exception {
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 1");
-        answers.forget();
+        answers.invalidate();
         assertThat(ask(RunAs.LOGIN, MINUTE, 0)).isEqualTo("answer 2");
     }
 
@@ -57,7 +57,7 @@ final class ObservationCacheTest {
                                 RunAs.LOGIN,
                                 MINUTE,
                                 () -> {
-                                    answers.forget();
+                                    answers.invalidate();
                                     return new ScriptResult(0, "half way", "");
                                 })
                         .out();

@@ -66,13 +66,13 @@ final class PrivateKeyFilesTest {
                         JcE3AY74N1hWpnnw==
                         -----END OPENSSH PRIVATE KEY-----
                         """);
-        assertThat(PrivateKeyFiles.open(key))
+        assertThat(PrivateKeyFiles.publicKey(key))
                 .isEqualTo(
                         PublicKeyBlob.ofLine(
                                 "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDB/isM9VXt1zuJnFDXGMtLUcC7IFbpXzO4ukWW9r7A5"));
-        assertThat(PrivateKeyFiles.open(key)).isPresent();
+        assertThat(PrivateKeyFiles.publicKey(key)).isPresent();
         assertThat(
-                        PrivateKeyFiles.open(
+                        PrivateKeyFiles.publicKey(
                                 Files.writeString(key, Files.readString(key).substring(0, 90))))
                 .isEmpty();
     }

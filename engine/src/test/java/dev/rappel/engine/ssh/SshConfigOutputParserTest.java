@@ -116,11 +116,11 @@ final class SshConfigOutputParserTest {
         assertThat(read("proxycommand ssh -W %h:%p a").proxyCommand()).isEmpty();
         assertThat(read("hostname 10.0.0.1", "proxycommand nc %h %p %%").proxyCommand())
                 .contains("nc 10.0.0.1 22 %");
-        assertThat(read("proxycommand nc %h %p", "hostname x;reboot").notFollowed()).isPresent();
-        assertThat(read("proxycommand nc %r %h", "user x;reboot").notFollowed()).isPresent();
-        assertThat(read("proxycommand nc %h %p", "user CORP\\eva").notFollowed()).isEmpty();
+        assertThat(read("proxycommand nc %h %p", "hostname x;reboot").unsupportedRoute()).isPresent();
+        assertThat(read("proxycommand nc %r %h", "user x;reboot").unsupportedRoute()).isPresent();
+        assertThat(read("proxycommand nc %h %p", "user CORP\\eva").unsupportedRoute()).isEmpty();
         assertThat(read("proxyjump %r@gate", "user ops").jumps().getFirst().user()).contains("ops");
-        assertThat(read("proxyjump a,,b").notFollowed()).contains("ProxyJump a,,b");
+        assertThat(read("proxyjump a,,b").unsupportedRoute()).contains("ProxyJump a,,b");
         assertThat(read("proxycommand none").proxyCommand()).isEmpty();
     }
 

@@ -34,7 +34,7 @@ final class SshConfigQueryTest {
                         "-i/k=1");
         assertThat(
                         SshConfigQuery.own(
-                                new SshConfigQuery.Question(
+                                new SshConfigQuery.Query(
                                         "web1",
                                         OptionalInt.empty(),
                                         Optional.of("ops"),

@@ -9,14 +9,14 @@ class UploadPriorityTest {
     @Test
     void prefetching_pauses_until_priority_uploads_finish() throws Exception {
         UploadPriority way = new UploadPriority();
-        way.give();
-        UploadPriority.Passage one = way.take();
-        UploadPriority.Passage other = way.take();
+        way.awaitIdle();
+        UploadPriority.Permit one = way.take();
+        UploadPriority.Permit other = way.take();
         Thread early =
                 Thread.ofVirtual()
                         .start(() -> {
                             try {
-                                way.give();
+                                way.awaitIdle();
                             } catch (InterruptedException e) {
                                 Thread.currentThread().interrupt();
                             }

@@ -21,26 +21,26 @@ final class RenderModelTest {
     private static final NameScope SCOPE =
             NameScope.empty()
                     .with("t", ValueType.Simple.TEXT)
-                    .with("n.x", ValueType.Simple.WHOLE)
+                    .with("n.x", ValueType.Simple.INT)
                     .with("yes", ValueType.Simple.BOOL)
                     .with("no", ValueType.Simple.BOOL)
-                    .with("list", new ValueType.Items(ValueType.Simple.TEXT))
-                    .with("none", new ValueType.Items(ValueType.Simple.TEXT))
+                    .with("list", new ValueType.ListType(ValueType.Simple.TEXT))
+                    .with("none", new ValueType.ListType(ValueType.Simple.TEXT))
                     .with(
                             "map",
-                            new ValueType.Fields(
+                            new ValueType.MapType(
                                     new LinkedHashMap<>(Map.of("k", ValueType.Simple.TEXT)),
                                     false));
 
     private static final Map<String, Value> VALUES =
             Map.of(
                     "t", new Value.Text("a{{b}}<&\r"),
-                    "n.x", new Value.Whole(7, "007"),
+                    "n.x", new Value.Int(7, "007"),
                     "yes", new Value.Bool(true),
                     "no", new Value.Bool(false),
-                    "list", new Value.Items(List.of(new Value.Text("p"), new Value.Text("q"))),
-                    "none", new Value.Items(List.of()),
-                    "map", new Value.Fields(new LinkedHashMap<>(Map.of("k", new Value.Text("v")))));
+                    "list", new Value.ListValue(List.of(new Value.Text("p"), new Value.Text("q"))),
+                    "none", new Value.ListValue(List.of()),
+                    "map", new Value.MapValue(new LinkedHashMap<>(Map.of("k", new Value.Text("v")))));
 
     /** A template and the text that it must give. */
     private record Pair(String template, String text) {

@@ -22,14 +22,14 @@ final class TemplateFuzzTest {
             NameScope.empty()
                     .with("a", ValueType.Simple.TEXT)
                     .with("b", ValueType.Simple.BOOL)
-                    .with("l", new ValueType.Items(ValueType.Simple.TEXT))
+                    .with("l", new ValueType.ListType(ValueType.Simple.TEXT))
                     .with("x", ValueType.Simple.ANY);
     private static final NameBindings VALUES =
             NameBindings.of(
                     Map.of(
                             "a", new Value.Text("A"),
                             "b", new Value.Bool(true),
-                            "l", new Value.Items(List.of(new Value.Text("p"))),
+                            "l", new Value.ListValue(List.of(new Value.Text("p"))),
                             "x", new Value.Nothing()));
 
     @FuzzTest(maxDuration = "10m")

@@ -29,23 +29,23 @@ final class TemplateTest {
     private static final NameScope SCOPE =
             NameScope.empty()
                     .with("db.version", Simple.VERSION)
-                    .with("db.port", Simple.WHOLE)
+                    .with("db.port", Simple.INT)
                     .with("name", Simple.TEXT)
                     .with("empty", Simple.TEXT)
                     .with("ratio", Simple.DECIMAL)
                     .with("on", Simple.BOOL)
                     .with("off", Simple.BOOL)
-                    .with("hosts", new ValueType.Items(Simple.TEXT))
-                    .with("none", new ValueType.Items(Simple.TEXT))
+                    .with("hosts", new ValueType.ListType(Simple.TEXT))
+                    .with("none", new ValueType.ListType(Simple.TEXT))
                     .with(
                             "members",
-                            new ValueType.Items(
+                            new ValueType.ListType(
                                     fields(false, Map.of("id", Simple.TEXT, "up", Simple.BOOL))))
-                    .with("ports", new ValueType.Table(Simple.WHOLE))
+                    .with("ports", new ValueType.Table(Simple.INT))
                     .with(
                             "limits",
-                            new ValueType.Items(
-                                    fields(false, Map.of("vm.swappiness", Simple.WHOLE))))
+                            new ValueType.ListType(
+                                    fields(false, Map.of("vm.swappiness", Simple.INT))))
                     .with("site", fields(false, Map.of("city", Simple.TEXT)))
                     .with("anything", Simple.ANY)
                     .with("nothing", Simple.ANY)
@@ -56,7 +56,7 @@ final class TemplateTest {
             NameBindings.of(
                     Map.ofEntries(
                             Map.entry("db.version", new Value.Decimal(3.1, "3.10")),
-                            Map.entry("db.port", new Value.Whole(2379, "02379")),
+                            Map.entry("db.port", new Value.Int(2379, "02379")),
                             Map.entry("name", new Value.Text("<n & 1>")),
                             Map.entry("empty", new Value.Text("")),
                             Map.entry("ratio", new Value.Decimal(0.5, "0.50")),
@@ -79,7 +79,7 @@ final class TemplateTest {
                                                     new Value.Bool(false)))),
                             Map.entry(
                                     "ports",
-                                    table("peer", new Value.Whole(2380), "x", new Value.Nothing())),
+                                    table("peer", new Value.Int(2380), "x", new Value.Nothing())),
                             Map.entry(
                                     "site",
                                     table(
@@ -89,7 +89,7 @@ final class TemplateTest {
                                             new Value.Nothing())),
                             Map.entry(
                                     "anything",
-                                    list(table("k", new Value.Text("v"), "n", new Value.Whole(1)))),
+                                    list(table("k", new Value.Text("v"), "n", new Value.Int(1)))),
                             Map.entry("nothing", new Value.Nothing()),
                             Map.entry(
                                     "mixed",
@@ -103,22 +103,22 @@ final class TemplateTest {
                                                     "k",
                                                     new Value.Text("b"),
                                                     "n",
-                                                    new Value.Whole(1)))),
+                                                    new Value.Int(1)))),
                             Map.entry("token", new Value.Secret(new Value.Text("hunter2")))));
 
     private static ValueType fields(boolean open, Map<String, ValueType> fields) {
-        return new ValueType.Fields(new java.util.TreeMap<>(fields), open);
+        return new ValueType.MapType(new java.util.TreeMap<>(fields), open);
     }
 
     private static Value list(Value... items) {
-        return new Value.Items(List.of(items));
+        return new Value.ListValue(List.of(items));
     }
 
     private static Value table(String a, Value one, String b, Value two) {
         var all = new LinkedHashMap<String, Value>();
         all.put(a, one);
         all.put(b, two);
-        return new Value.Fields(all);
+        return new Value.MapValue(all);
     }
 
     private static Optional<Template> read(
@@ -218,7 +218,7 @@ final class TemplateTest {
     @Test
     void a_single_tag_yields_its_value_unless_a_string_is_expected() {
         Template hosts =
-                read("{{ hosts }}", new ValueType.Items(Simple.TEXT), new DiagnosticCollector())
+                read("{{ hosts }}", new ValueType.ListType(Simple.TEXT), new DiagnosticCollector())
                         .orElseThrow();
         assertThat(hosts.render(ALL))
                 .isEqualTo(
@@ -233,8 +233,8 @@ final class TemplateTest {
     @Test
     void a_list_is_given_by_one_tag_only() {
         DiagnosticCollector problems = new DiagnosticCollector();
-        assertThat(read("{{hosts}} ", new ValueType.Items(Simple.TEXT), problems)).isEmpty();
-        assertThat(read("{{name}}", new ValueType.Items(Simple.TEXT), problems)).isEmpty();
+        assertThat(read("{{hosts}} ", new ValueType.ListType(Simple.TEXT), problems)).isEmpty();
+        assertThat(read("{{name}}", new ValueType.ListType(Simple.TEXT), problems)).isEmpty();
         assertThat(read("{{hosts}}", Simple.BOOL, problems)).isEmpty();
         assertThat(problems.sorted()).extracting(d -> d.code().id()).contains("R0513");
     }

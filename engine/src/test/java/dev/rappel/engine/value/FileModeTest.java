@@ -21,9 +21,9 @@ final class FileModeTest {
 
     @Test
     void applies_a_relative_mode_to_existing_bits() {
-        assertThat(FileMode.made(0644, "u+x")).contains(0744);
-        assertThat(FileMode.made(0644, "g+w,o=")).contains(0660);
-        assertThat(FileMode.made(0755, "a=rX")).contains(0555);
-        assertThat(FileMode.made(0755, "+s")).contains(06755);
+        assertThat(FileMode.applySymbolic(0644, "u+x")).contains(0744);
+        assertThat(FileMode.applySymbolic(0644, "g+w,o=")).contains(0660);
+        assertThat(FileMode.applySymbolic(0755, "a=rX")).contains(0555);
+        assertThat(FileMode.applySymbolic(0755, "+s")).contains(06755);
     }
 }

@@ -113,7 +113,7 @@ final class NodeDecoderTest {
                 .containsExactly("name: a string", "ports[1]: an integer", "probe.url: a string");
         Service service =
                 arguments
-                        .complete(s -> YamlNodes.of(new Value.Whole(7), s.span()), problems)
+                        .complete(s -> YamlNodes.of(new Value.Int(7), s.span()), problems)
                         .orElseThrow();
         assertThat(service.name()).isEqualTo("7");
         assertThat(service.ports()).containsExactly(1, 7);

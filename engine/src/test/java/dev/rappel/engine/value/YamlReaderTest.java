@@ -46,8 +46,8 @@ final class YamlReaderTest {
     @Test
     void resolves_aliases_and_lets_own_keys_override_merged_ones() {
         YamlNode node = variables("a: &x {p: 1, q: 2}\nb:\n  q: 3\n  <<: *x\nc: *x\n");
-        assertThat(UntypedDecoder.fromNode(at(at(node, "b"), "q"))).isEqualTo(new Value.Whole(3));
-        assertThat(UntypedDecoder.fromNode(at(at(node, "b"), "p"))).isEqualTo(new Value.Whole(1));
+        assertThat(UntypedDecoder.fromNode(at(at(node, "b"), "q"))).isEqualTo(new Value.Int(3));
+        assertThat(UntypedDecoder.fromNode(at(at(node, "b"), "p"))).isEqualTo(new Value.Int(1));
         assertThat(at(node, "c")).isEqualTo(at(node, "a"));
         assertThat(problems.isEmpty()).isTrue();
     }
@@ -59,11 +59,11 @@ final class YamlReaderTest {
                 variables(
                         "a:\t1\nb:\t\"x\ty\"\t# c\nc:\t\n  d: {e: 1}\t\nf: |\n  g:\th\ni: &n\t2\nj: *n\t# c\n");
         assertThat(problems.isEmpty()).isTrue();
-        assertThat(UntypedDecoder.fromNode(at(node, "a"))).isEqualTo(new Value.Whole(1));
+        assertThat(UntypedDecoder.fromNode(at(node, "a"))).isEqualTo(new Value.Int(1));
         assertThat(UntypedDecoder.fromNode(at(node, "b"))).isEqualTo(new Value.Text("x\ty"));
         assertThat(at(node, "b").span().text()).isEqualTo("\"x\ty\"");
         assertThat(UntypedDecoder.fromNode(at(node, "f"))).isEqualTo(new Value.Text("g:\th\n"));
-        assertThat(UntypedDecoder.fromNode(at(node, "j"))).isEqualTo(new Value.Whole(2));
+        assertThat(UntypedDecoder.fromNode(at(node, "j"))).isEqualTo(new Value.Int(2));
         YamlReader.read(
                 new SourceText("f.yml", "a:\n\tb: 1\n"), YamlReader.Dialect.VARIABLES, problems);
         assertThat(codes()).containsExactly("R0111");

@@ -44,10 +44,10 @@ final class YamlScalarRulesTest {
 
     private static String shown(Value value) {
         return switch (value) {
-            case Value.Bool(boolean truth, _) -> "bool " + truth;
+            case Value.Bool(boolean truth, var _) -> "bool " + truth;
             case Value.Nothing _ -> "null ";
-            case Value.Whole(long number, _) -> "int " + number;
-            case Value.Decimal(double number, _) -> "float " + number;
+            case Value.Int(long number, var _) -> "int " + number;
+            case Value.Decimal(double number, var _) -> "float " + number;
             case Value.Text(String text) -> "text " + text;
             default -> value.toString();
         };

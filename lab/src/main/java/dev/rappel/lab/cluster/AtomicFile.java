@@ -15,12 +15,12 @@ final class AtomicFile {
     private AtomicFile() {}
 
     /** Writes a world-readable file. */
-    static void open(Path file, String text) throws Failure {
+    static void writePublic(Path file, String text) throws Failure {
         save(file, text, "rw-r--r--");
     }
 
     /** Writes a file that is never readable by anyone but its owner. */
-    static void secret(Path file, String text) throws Failure {
+    static void writeSecret(Path file, String text) throws Failure {
         save(file, text, "rw-------");
     }
 

@@ -81,10 +81,10 @@ public final class CertificateAuthority {
                         directory, format, key, caCertificate(format, key, clock), clock);
         Identity client = pki.issue("rappel-lab", List.of(), pki.newKey());
         // The CA key never leaves this machine, so it is always stored as PKCS#8.
-        AtomicFile.secret(directory.resolve("ca-key.pem"), KeyPem.of(KeyFormat.PKCS8, key));
-        AtomicFile.open(pki.ca(), pki.caText());
-        AtomicFile.open(pki.client(), client.certificate());
-        AtomicFile.secret(pki.clientKey(), client.key());
+        AtomicFile.writeSecret(directory.resolve("ca-key.pem"), KeyPem.of(KeyFormat.PKCS8, key));
+        AtomicFile.writePublic(pki.ca(), pki.caText());
+        AtomicFile.writePublic(pki.client(), client.certificate());
+        AtomicFile.writeSecret(pki.clientKey(), client.key());
         return pki;
     }
 
@@ -185,8 +185,8 @@ public final class CertificateAuthority {
         for (String end : List.of("server", "peer")) {
             Identity identity =
                     issue(host, List.of(address, "127.0.0.1", "localhost", host), keyPair);
-            AtomicFile.open(into.resolve(end + ".pem"), identity.certificate());
-            AtomicFile.secret(into.resolve(end + "-key.pem"), identity.key());
+            AtomicFile.writePublic(into.resolve(end + ".pem"), identity.certificate());
+            AtomicFile.writeSecret(into.resolve(end + "-key.pem"), identity.key());
         }
     }
 

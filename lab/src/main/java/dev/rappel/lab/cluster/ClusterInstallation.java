@@ -66,7 +66,7 @@ final class ClusterInstallation {
             Duration timeout)
             throws Failure, InterruptedException {
         step.now("removing any previous installation");
-        ClusterMetadataFile.forget(directory);
+        ClusterMetadataFile.delete(directory);
         MemberInstallation.clear(hosts);
         step.now("installing");
 
@@ -81,7 +81,7 @@ final class ClusterInstallation {
                 placedMembers,
                 placed -> {
                     installation.install(placed.host(), step);
-                    installation.begin(placed, all, MemberOptions.Birth.NEW);
+                    installation.begin(placed, all, MemberOptions.InitialClusterState.NEW);
                     return placed;
                 });
         step.now("waiting for the members");
@@ -124,14 +124,14 @@ final class ClusterInstallation {
         step.now("adding " + host.name() + " as a learner");
         PlacedMember learner = place(cluster.spec(), host, true);
         installation.install(host, step);
-        add(cluster, learner.member(), installation.patience());
-        List<PlacedMember> placedMembers = new ArrayList<>(cluster.seats());
+        add(cluster, learner.member(), installation.timeout());
+        List<PlacedMember> placedMembers = new ArrayList<>(cluster.placedMembers());
         placedMembers.add(learner);
         List<LabMember> all = placedMembers.stream().map(PlacedMember::member).toList();
-        installation.begin(learner, all, MemberOptions.Birth.JOINS);
+        installation.begin(learner, all, MemberOptions.InitialClusterState.JOINS);
         installation.readiness().await(List.of(learner), step);
         return new LabCluster(
-                cluster.spec(), cluster.token(), placedMembers, cluster.folder(), cluster.pki());
+                cluster.spec(), cluster.token(), placedMembers, cluster.directory(), cluster.pki());
     }
 
     /**
@@ -168,7 +168,7 @@ final class ClusterInstallation {
             throws Failure, InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         ClusterStatus status = cluster.status();
-        while (!status.whole()) {
+        while (!status.isHealthy()) {
             if (System.nanoTime() > end) {
                 throw Failure.of(Failure.Kind.FAILED, "the new cluster is not healthy")
                         .why(
@@ -209,7 +209,7 @@ final class ClusterInstallation {
     private static void clearAfterFailure(List<LabHost> hosts, Path directory) throws Failure {
         boolean interrupted = Thread.interrupted();
         try {
-            ClusterMetadataFile.forget(directory);
+            ClusterMetadataFile.delete(directory);
             LabCluster.wipe(hosts);
         } catch (Failure e) {
             // Report the original failure instead. The next start removes any leftovers.

@@ -44,12 +44,12 @@ final class ClusterMetadataFile {
         root.set("environment", JSON.valueToTree(spec.environment()));
         root.put("token", cluster.token());
         ArrayNode hosts = root.putArray("hosts");
-        for (PlacedMember placed : cluster.seats()) {
+        for (PlacedMember placed : cluster.placedMembers()) {
             hosts.addObject()
                     .put("name", placed.member().name())
                     .put("learner", placed.member().learner());
         }
-        AtomicFile.open(file(cluster.folder()), root.toPrettyString() + "\n");
+        AtomicFile.writePublic(file(cluster.directory()), root.toPrettyString() + "\n");
     }
 
     /**
@@ -95,7 +95,7 @@ final class ClusterMetadataFile {
         }
     }
 
-    static void forget(Path directory) throws Failure {
+    static void delete(Path directory) throws Failure {
         try {
             Files.deleteIfExists(file(directory));
         } catch (IOException e) {

@@ -20,7 +20,7 @@ public record ClusterStatus(List<LabMemberStatus> members) {
     }
 
     /** Whether every member responds and there is a leader. */
-    public boolean whole() {
+    public boolean isHealthy() {
         return leader().isPresent() && members.stream().allMatch(m -> m.answer().isPresent());
     }
 
@@ -29,7 +29,7 @@ public record ClusterStatus(List<LabMemberStatus> members) {
      * version. A new cluster reports 3.0 for its first few seconds.
      */
     public boolean settled() {
-        return whole()
+        return isHealthy()
                 && members.stream()
                         .flatMap(member -> member.answer().stream())
                         .allMatch(ClusterStatus::settled);

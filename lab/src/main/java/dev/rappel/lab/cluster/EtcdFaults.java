@@ -58,7 +58,7 @@ public final class EtcdFaults {
 
     /** Injects a fault. Does nothing if it is already active. */
     public void inject(String member, EtcdFault fault) throws Failure, InterruptedException {
-        PlacedMember placed = cluster.seat(member);
+        PlacedMember placed = cluster.placedMember(member);
         switch (fault) {
             case BROKEN_BINARY -> placed.expect("breaking etcd's binary", BREAK_BINARY, etcd());
             case KILLED -> placed.expect("killing etcd", "systemctl kill --signal=KILL etcd");
@@ -69,7 +69,7 @@ public final class EtcdFaults {
     /** Undoes a fault, starts the unit if it is down, and waits until the member responds. */
     public void undo(String member, EtcdFault fault, Duration timeout)
             throws Failure, InterruptedException {
-        PlacedMember placed = cluster.seat(member);
+        PlacedMember placed = cluster.placedMember(member);
         switch (fault) {
             case BROKEN_BINARY -> placed.expect("restoring etcd's binary", RESTORE_BINARY, etcd());
             case KILLED -> {}
@@ -83,7 +83,7 @@ public final class EtcdFaults {
     /** Returns the persistent faults that are active on the member. */
     public Set<EtcdFault> active(String member) throws Failure, InterruptedException {
         List<String> names =
-                cluster.seat(member)
+                cluster.placedMember(member)
                         .expect("checking for faults", LIST_FAULTS, etcd())
                         .out()
                         .lines()

@@ -23,8 +23,8 @@ public final class LabCluster {
 
     private final ClusterSpec spec;
     private final String token;
-    private final List<PlacedMember> seats;
-    private final Path folder;
+    private final List<PlacedMember> placedMembers;
+    private final Path directory;
     private final Optional<CertificateAuthority> pki;
 
     LabCluster(
@@ -35,8 +35,8 @@ public final class LabCluster {
             Optional<CertificateAuthority> pki) {
         this.spec = spec;
         this.token = token;
-        this.seats = List.copyOf(seats);
-        this.folder = folder;
+        this.placedMembers = List.copyOf(seats);
+        this.directory = folder;
         this.pki = pki;
     }
 
@@ -88,7 +88,7 @@ public final class LabCluster {
 
     /** Returns the members in host order, voters first. */
     public List<LabMember> members() {
-        return seats.stream().map(PlacedMember::member).toList();
+        return placedMembers.stream().map(PlacedMember::member).toList();
     }
 
     /** Returns the CA and this machine's client certificate; empty without TLS. */
@@ -113,7 +113,7 @@ public final class LabCluster {
                         arguments.add(variable + "=" + value);
                     }
                 });
-        arguments.add(MemberFileLayout.of(spec.style()).programs() + "/etcdctl");
+        arguments.add(MemberFileLayout.of(spec.style()).binDir() + "/etcdctl");
         arguments.addAll(List.of(args));
         return firstActive().host().exec("exec \"$@\"", arguments.toArray(String[]::new));
     }
@@ -121,7 +121,7 @@ public final class LabCluster {
     /** Queries all members. Unresponsive members are included in the result. */
     public ClusterStatus status() throws Failure, InterruptedException {
         return new ClusterStatus(
-                Parallel.untilFailure(seats, placed -> MemberProbe.ask(placed, spec)));
+                Parallel.untilFailure(placedMembers, placed -> MemberProbe.query(placed, spec)));
     }
 
     /**
@@ -156,7 +156,7 @@ public final class LabCluster {
     /** Moves a member from systemd to a kubelet, to simulate a migration in progress. */
     public void moveToKubelet(String name, Release release, ProgressListener progress)
             throws Failure, InterruptedException {
-        PlacedMember placed = seat(name);
+        PlacedMember placed = placedMember(name);
         try (ProgressListener.Step step = progress.start("etcd: moving to a kubelet on " + name)) {
             placed.expect(
                     "stopping etcd",
@@ -166,7 +166,7 @@ public final class LabCluster {
                     new MemberInstallation(
                             spec.style(ConfigStyle.KUBEADM), pki, release, token, STARTUP_TIMEOUT);
             installation.install(placed.host(), step);
-            installation.begin(placed, members(), MemberOptions.Birth.JOINS);
+            installation.begin(placed, members(), MemberOptions.InitialClusterState.JOINS);
             installation.readiness().await(List.of(placed), step);
             step.done();
         }
@@ -175,28 +175,28 @@ public final class LabCluster {
     /** Stops every member, keeping its data. */
     public void stop() throws Failure, InterruptedException {
         Parallel.untilFailure(
-                seats, placed -> placed.expect("stopping etcd", "systemctl stop etcd"));
+                placedMembers, placed -> placed.expect("stopping etcd", "systemctl stop etcd"));
     }
 
     /** Starts every member and waits until all respond. */
     public void startAgain(ProgressListener progress) throws Failure, InterruptedException {
         Parallel.untilFailure(
-                seats,
+                placedMembers,
                 placed ->
                         placed.expect(
                                 "starting etcd",
                                 "systemctl reset-failed etcd; systemctl start --no-block etcd"));
         try (ProgressListener.Step step =
-                progress.start("etcd: " + seats.size() + " members starting")) {
-            new ReadinessCheck(Optional.empty(), spec.tls(), STARTUP_TIMEOUT).await(seats, step);
+                progress.start("etcd: " + placedMembers.size() + " members starting")) {
+            new ReadinessCheck(Optional.empty(), spec.tls(), STARTUP_TIMEOUT).await(placedMembers, step);
             step.done();
         }
     }
 
     /** Removes the cluster from its hosts and deletes its metadata. */
     public void wipe() throws Failure, InterruptedException {
-        wipe(seats.stream().map(PlacedMember::host).toList());
-        ClusterMetadataFile.forget(folder);
+        wipe(placedMembers.stream().map(PlacedMember::host).toList());
+        ClusterMetadataFile.delete(directory);
     }
 
     /** Removes etcd from the hosts, regardless of who installed it. */
@@ -207,23 +207,23 @@ public final class LabCluster {
 
     /** Returns the inventory variables of each member. */
     public List<MemberVariables> vars() {
-        return seats.stream().map(placed -> MemberVariables.of(placed.member(), spec)).toList();
+        return placedMembers.stream().map(placed -> MemberVariables.of(placed.member(), spec)).toList();
     }
 
     String token() {
         return token;
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
-    List<PlacedMember> seats() {
-        return seats;
+    List<PlacedMember> placedMembers() {
+        return placedMembers;
     }
 
-    PlacedMember seat(String name) throws Failure {
-        return seats.stream()
+    PlacedMember placedMember(String name) throws Failure {
+        return placedMembers.stream()
                 .filter(placed -> placed.member().name().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
@@ -239,7 +239,7 @@ public final class LabCluster {
 
     private PlacedMember firstActive() throws Failure, InterruptedException {
         Map<String, String> unitStates = new LinkedHashMap<>();
-        for (PlacedMember placed : seats) {
+        for (PlacedMember placed : placedMembers) {
             String unit = MemberProbe.unit(placed);
             if (unit.equals("active")) {
                 return placed;

@@ -5,11 +5,11 @@ import java.util.Optional;
 /**
  * The file paths of a configuration style, matching the setup that it imitates.
  *
- * @param programs the directory containing etcd, etcdctl and etcdutl
+ * @param binDir the directory containing etcd, etcdctl and etcdutl
  * @param user the user that runs etcd and owns its data and keys
  * @param unitFile the path of the unit file
  */
-record MemberFileLayout(String programs, String user, String unitFile, String dataDir) {
+record MemberFileLayout(String binDir, String user, String unitFile, String dataDir) {
     static final String UNIT = "etcd.service";
     static final String PKI = "/etc/etcd/pki";
 
@@ -50,6 +50,6 @@ record MemberFileLayout(String programs, String user, String unitFile, String da
     }
 
     String etcd() {
-        return programs + "/etcd";
+        return binDir + "/etcd";
     }
 }

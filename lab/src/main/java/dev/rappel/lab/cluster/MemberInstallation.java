@@ -21,7 +21,7 @@ record MemberInstallation(
         Optional<CertificateAuthority> pki,
         Release release,
         String token,
-        Duration patience) {
+        Duration timeout) {
     /**
      * Removes etcd from all hosts. This must finish before any member starts, or it could reach an
      * old member and fail with "has already been bootstrapped".
@@ -58,7 +58,7 @@ record MemberInstallation(
     private void copyBinaries(LabHost host) throws Failure, InterruptedException {
         List<String> args = new ArrayList<>();
         args.addAll(List.of("sh", "-c", PACK_INTO, "sh", host.container()));
-        args.addAll(List.of(LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).programs()));
+        args.addAll(List.of(LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).binDir()));
         args.addAll(List.of(release.folder().toString(), "etcd", "etcdctl"));
         release.etcdutl().ifPresent(_ -> args.add("etcdutl"));
         LocalCommand.Result result = LocalCommand.of(args).within(Duration.ofMinutes(2)).run();
@@ -84,7 +84,7 @@ record MemberInstallation(
      *
      * @param all all cluster members, including this one
      */
-    void begin(PlacedMember placed, List<LabMember> all, MemberOptions.Birth state)
+    void begin(PlacedMember placed, List<LabMember> all, MemberOptions.InitialClusterState state)
             throws Failure, InterruptedException {
         MemberOptions options = MemberOptions.of(spec, placed.member(), all, token, state);
         List<InstalledFile> files = new ArrayList<>(certificates(placed));
@@ -148,6 +148,6 @@ record MemberInstallation(
     }
 
     ReadinessCheck readiness() {
-        return new ReadinessCheck(Optional.of(spec.version()), spec.tls(), patience);
+        return new ReadinessCheck(Optional.of(spec.version()), spec.tls(), timeout);
     }
 }

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
  */
 record MemberOptions(Map<String, String> byFlag) {
     /** Whether the member bootstraps a new cluster or joins an existing one. */
-    enum Birth {
+    enum InitialClusterState {
         NEW("new"),
         JOINS("existing");
 
         private final String word;
 
-        Birth(String word) {
+        InitialClusterState(String word) {
             this.word = word;
         }
     }
@@ -29,7 +29,7 @@ record MemberOptions(Map<String, String> byFlag) {
      *     mistaken for a member of the new cluster
      */
     static MemberOptions of(
-            ClusterSpec spec, LabMember self, List<LabMember> all, String token, Birth state) {
+            ClusterSpec spec, LabMember self, List<LabMember> all, String token, InitialClusterState state) {
         Map<String, String> flags = new LinkedHashMap<>();
         flags.put("name", self.name());
         flags.put("data-dir", MemberFileLayout.of(spec.style()).dataDir());

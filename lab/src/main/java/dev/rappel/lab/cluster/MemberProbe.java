@@ -41,10 +41,10 @@ final class MemberProbe {
         }
     }
 
-    static LabMemberStatus ask(PlacedMember placed, ClusterSpec spec) throws InterruptedException {
+    static LabMemberStatus query(PlacedMember placed, ClusterSpec spec) throws InterruptedException {
         List<String> arguments = new ArrayList<>();
         arguments.add(placed.member().clientUrl());
-        arguments.add(MemberFileLayout.of(spec.style()).programs());
+        arguments.add(MemberFileLayout.of(spec.style()).binDir());
         arguments.addAll(ClientToolSettings.curl(spec.tls()));
         StringBuilder script = new StringBuilder(SCRIPT);
         ClientToolSettings.etcdctl(spec.tls(), List.of(placed.member().clientUrl()))

@@ -41,7 +41,7 @@ record PlacedMember(LabMember member, LabHost host) {
     /** Returns the journal lines that explain why etcd is down. */
     List<String> journal() throws InterruptedException {
         try {
-            return UnitErrorLines.telling(
+            return UnitErrorLines.extract(
                     host.exec(LabMemberScripts.JOURNAL).out().lines().toList(), 12);
         } catch (Failure e) {
             return List.of("cannot read the journal: " + e.getMessage());

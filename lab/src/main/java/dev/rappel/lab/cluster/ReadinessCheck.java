@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * version, if one is given. etcd serves that URL only after publishing itself through raft, so a
  * response also implies a leader.
  *
- * @param patience the timeout for each member
+ * @param timeout the timeout for each member
  */
-record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration patience) {
+record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration timeout) {
     /** Waits for all members in parallel. */
     void await(List<PlacedMember> members, ProgressListener.Step step)
             throws Failure, InterruptedException {
@@ -39,9 +39,9 @@ record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration patie
         List<String> arguments = new ArrayList<>();
         arguments.add(placed.member().clientUrl());
         arguments.add("\"etcdserver\":" + version.map(v -> "\"" + v + "\"").orElse(""));
-        arguments.add(Long.toString(patience.toSeconds()));
+        arguments.add(Long.toString(timeout.toSeconds()));
         arguments.addAll(ClientToolSettings.curl(tls));
-        LocalCommand.Result result = placed.run(LabMemberScripts.AWAIT, patience, arguments);
+        LocalCommand.Result result = placed.run(LabMemberScripts.AWAIT, timeout, arguments);
         if (!result.ok()) {
             throw Failure.of(
                             Failure.Kind.FAILED,
@@ -53,7 +53,7 @@ record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration patie
                                             .formatted(
                                                     version.map(v -> " with version " + v)
                                                             .orElse(""),
-                                                    patience.toSeconds(),
+                                                    timeout.toSeconds(),
                                                     String.join(" ", result.lastLines(1))))
                     .evidence(placed.journal());
         }

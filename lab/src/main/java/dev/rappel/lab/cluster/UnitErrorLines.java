@@ -25,7 +25,7 @@ final class UnitErrorLines {
      * @return the non-routine lines before any usage text, from the last start that logged
      *     anything; the last lines if there are none
      */
-    static List<String> telling(List<String> lines, int maxLines) {
+    static List<String> extract(List<String> lines, int maxLines) {
         List<String> run = lastRun(lines);
         List<String> relevant = run.stream().filter(line -> !ROUTINE.matcher(line).find()).toList();
         List<String> kept = relevant.isEmpty() ? run : relevant;

@@ -22,7 +22,7 @@ final class AptTrustFiles {
 
     private AptTrustFiles() {}
 
-    static void layInto(Path directory, DebianMirror mirror) throws IOException {
+    static void writeTo(Path directory, DebianMirror mirror) throws IOException {
         if (!mirror.keys().isEmpty()) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             for (Path key : mirror.keys()) {

@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.time.Duration;
@@ -17,15 +17,15 @@ public final class DockerCli {
     /** Long enough for a busy daemon, short enough to detect a hung one. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
 
-    DockerCli(CacheFolder cache) {
+    DockerCli(CacheDirectory cache) {
         this.cache = cache;
     }
 
     /** Ensures that Docker is running, using the current user's cache. */
     public static DockerCli ready(ProgressListener progress) throws Failure, InterruptedException {
-        return ready(CacheFolder.ofThisUser(), progress);
+        return ready(CacheDirectory.ofThisUser(), progress);
     }
 
     /**
@@ -34,14 +34,14 @@ public final class DockerCli {
      *
      * @throws Failure REFUSED if Docker is unavailable and cannot be installed here
      */
-    public static DockerCli ready(CacheFolder cache, ProgressListener progress)
+    public static DockerCli ready(CacheDirectory cache, ProgressListener progress)
             throws Failure, InterruptedException {
         new DockerSetup(LocalMachine.real(), cache, progress).run();
         return new DockerCli(cache);
     }
 
     /** Returns Docker if it is already running. Never installs or starts it. */
-    public static Optional<DockerCli> answering(CacheFolder cache)
+    public static Optional<DockerCli> ifRunning(CacheDirectory cache)
             throws Failure, InterruptedException {
         return new DockerSetup(LocalMachine.real(), cache, ProgressListener.SILENT).answers()
                 ? Optional.of(new DockerCli(cache))

@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class DockerSetup {
      */
     private final Path lockFile;
 
-    DockerSetup(LocalMachine machine, CacheFolder cache, ProgressListener progress) {
+    DockerSetup(LocalMachine machine, CacheDirectory cache, ProgressListener progress) {
         this.machine = machine;
         this.progress = progress;
         this.apt = new LocalAptInstaller(machine, cache, progress);

@@ -13,11 +13,11 @@ final class FirstBootFiles {
 
     private FirstBootFiles() {}
 
-    static Path publicKey(LabFolder folder, String host, String type) {
+    static Path publicKey(LabDirectory folder, String host, String type) {
         return folder.seed(host).resolve("ssh_host_" + type + "_key.pub");
     }
 
-    static void make(LabFolder folder, String host, String script)
+    static void make(LabDirectory folder, String host, String script)
             throws Failure, InterruptedException {
         Path seed = folder.seed(host);
         for (String type : KEY_TYPES) {

@@ -46,13 +46,13 @@ final class HostCleanState {
 
     HostCleanState(LabHost host) {
         this.host = host;
-        Path base = host.folder().clean(host.name());
+        Path base = host.directory().clean(host.name());
         this.stateFile = base.resolveSibling(host.name() + ".state");
         this.copy = base.resolveSibling(host.name() + ".tar");
     }
 
     /** Records the current state as the clean state. */
-    void note() throws Failure, InterruptedException {
+    void capture() throws Failure, InterruptedException {
         List<String> tar = new ArrayList<>(List.of("tar", "--format=posix", "--numeric-owner"));
         tar.addAll(List.of("--ignore-failed-read", "--warning=no-file-ignored"));
         NOT_COPIED.forEach(path -> tar.add("--exclude=" + path));
@@ -62,15 +62,15 @@ final class HostCleanState {
                 new ArrayList<>(List.of("sh", "-c", "out=$1; shift; \"$@\" >\"$out\""));
         words.addAll(List.of("sh", copy.toString(), "docker", "exec", host.container()));
         words.addAll(tar);
-        host.folder().write(copy, "");
+        host.directory().write(copy, "");
         LocalCommand.of(words).expect();
         String state =
-                host.must(HostStateSnapshot.script("state") + "state; echo @@files; files").out();
-        host.folder().write(stateFile, state);
+                host.execChecked(HostStateSnapshot.script("state") + "state; echo @@files; files").out();
+        host.directory().write(stateFile, state);
     }
 
     /** Restores the clean state. */
-    LabHost.Reset bringBack() throws Failure, InterruptedException {
+    LabHost.Reset restore() throws Failure, InterruptedException {
         HostFaults.revive(host);
         List<String> remaining =
                 Files.exists(stateFile) ? restoreInPlace() : List.of("no clean state was recorded");
@@ -82,7 +82,7 @@ final class HostCleanState {
 
     /** Restores the host in place and returns the remaining differences. */
     private List<String> restoreInPlace() throws Failure, InterruptedException {
-        HostStateSnapshot clean = HostStateSnapshot.parse(host.folder().read(stateFile));
+        HostStateSnapshot clean = HostStateSnapshot.parse(host.directory().read(stateFile));
         LocalCommand.Result quiet =
                 host.exec(
                         HostStateSnapshot.script("state") + HostStateSnapshot.script("quiet"),
@@ -110,7 +110,7 @@ final class HostCleanState {
         List<String> remaining = now.unlike(clean);
         if (remaining.isEmpty()) {
             // Restored files have new ctimes, which become the new baseline.
-            host.folder().write(stateFile, finish.out());
+            host.directory().write(stateFile, finish.out());
         }
         return remaining;
     }
@@ -158,7 +158,7 @@ final class HostCleanState {
     private boolean fromImage(List<String> paths) throws Failure, InterruptedException {
         String pristine = host.container() + "-pristine";
         DockerCli docker = host.docker();
-        String lab = DockerLabels.LAB + "=" + host.folder().lab();
+        String lab = DockerLabels.LAB + "=" + host.directory().lab();
         String image = docker.text("inspect", "--format", "{{.Image}}", host.container());
         docker.command("create", "--name", pristine, "--label", lab, image).expect();
         try {
@@ -185,13 +185,13 @@ final class HostCleanState {
     }
 
     private void recreate() throws Failure, InterruptedException {
-        Path words = host.folder().seed(host.name()).resolveSibling(host.name() + ".docker");
-        List<String> create = host.folder().read(words).lines().toList();
+        Path words = host.directory().seed(host.name()).resolveSibling(host.name() + ".docker");
+        List<String> create = host.directory().read(words).lines().toList();
         host.docker().command("rm", "-f", "-v", host.container()).expect();
-        HostContainer.make(host, create);
+        HostContainer.create(host, create);
         HostContainer.start(host);
-        host.booted(BOOT_TIMEOUT);
-        host.sshReady(BOOT_TIMEOUT);
-        note();
+        host.awaitBoot(BOOT_TIMEOUT);
+        host.awaitSsh(BOOT_TIMEOUT);
+        capture();
     }
 }

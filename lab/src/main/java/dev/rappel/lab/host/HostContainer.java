@@ -14,7 +14,7 @@ final class HostContainer {
      * needs to mount, faults need to filter and shape traffic, and nothing on this machine is
      * accessible from inside.
      */
-    static List<String> words(
+    static List<String> createArguments(
             String image,
             String lab,
             LabNetwork network,
@@ -57,21 +57,21 @@ final class HostContainer {
     }
 
     /** Creates the container and copies in its first-boot files, without starting it. */
-    static void make(LabHost host, List<String> args) throws Failure, InterruptedException {
+    static void create(LabHost host, List<String> args) throws Failure, InterruptedException {
         LocalCommand.Result result = host.docker().command(args).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot create host " + host.name())
                     .why(String.join(" ", result.lastLines(1)));
         }
         // Saved so that the same container can be recreated.
-        host.folder()
+        host.directory()
                 .write(
-                        host.folder().seed(host.name()).resolveSibling(host.name() + ".docker"),
+                        host.directory().seed(host.name()).resolveSibling(host.name() + ".docker"),
                         String.join("\n", args) + "\n");
         host.docker()
                 .command(
                         "cp",
-                        host.folder().seed(host.name()) + "/.",
+                        host.directory().seed(host.name()) + "/.",
                         host.container() + ":/etc/rappel-lab")
                 .expect();
     }

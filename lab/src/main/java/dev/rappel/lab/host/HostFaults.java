@@ -57,7 +57,7 @@ public final class HostFaults {
                     awaitUp(host);
                 }
             }
-            case HostFault.Reboot() -> host.booted(BOOT_TIMEOUT);
+            case HostFault.Reboot() -> host.awaitBoot(BOOT_TIMEOUT);
             default -> requireSuccess(host, fault, run(host, "undo", words(fault)));
         }
     }
@@ -69,7 +69,7 @@ public final class HostFaults {
             case "paused" -> host.docker().command("unpause", host.container()).expect();
             default -> {
                 HostContainer.start(host);
-                host.booted(BOOT_TIMEOUT);
+                host.awaitBoot(BOOT_TIMEOUT);
             }
         }
         run(host, "undo", List.of("slow-disk")).ok();
@@ -146,8 +146,8 @@ public final class HostFaults {
     }
 
     private static void awaitUp(LabHost host) throws Failure, InterruptedException {
-        host.booted(BOOT_TIMEOUT);
-        host.sshReady(BOOT_TIMEOUT);
+        host.awaitBoot(BOOT_TIMEOUT);
+        host.awaitSsh(BOOT_TIMEOUT);
     }
 
     private static LocalCommand.Result run(LabHost host, String verb, List<String> words)

@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -20,10 +20,10 @@ public final class HostImage {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final DockerCli docker;
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
     private final ProgressListener progress;
 
-    HostImage(DockerCli docker, CacheFolder cache, ProgressListener progress) {
+    HostImage(DockerCli docker, CacheDirectory cache, ProgressListener progress) {
         this.docker = docker;
         this.cache = cache;
         this.progress = progress;
@@ -40,18 +40,18 @@ public final class HostImage {
      * @return the image name
      * @throws Failure if the build fails; no partial results are left
      */
-    public static String ready(DockerCli docker, CacheFolder cache, ProgressListener progress)
+    public static String ready(DockerCli docker, CacheDirectory cache, ProgressListener progress)
             throws Failure, InterruptedException {
         return new HostImage(docker, cache, progress).ready();
     }
 
     private String ready() throws Failure, InterruptedException {
-        if (there(docker, name())) {
+        if (exists(docker, name())) {
             return name();
         }
         try (var _ = InterprocessLock.hold(cache.images().resolve("host.lock"))) {
             // Another lab may have built it while we waited for the lock.
-            if (!there(docker, name()) && !loadFromCache()) {
+            if (!exists(docker, name()) && !loadFromCache()) {
                 removeStaleBuilds();
                 new HostImageBuild(docker, cache, progress).make(name());
                 saveToCache();
@@ -60,7 +60,7 @@ public final class HostImage {
         return name();
     }
 
-    static boolean there(DockerCli docker, String image) throws Failure, InterruptedException {
+    static boolean exists(DockerCli docker, String image) throws Failure, InterruptedException {
         return docker.command("image", "inspect", "--format", "{{.Id}}", image).run().ok();
     }
 
@@ -70,7 +70,7 @@ public final class HostImage {
             if (Files.exists(file) && LocalMachine.real().has(packing.program)) {
                 try (var step = progress.start("host image: loading it from the cache")) {
                     pipe(packing.program + " -dc <\"$1\" | docker load", file);
-                    if (there(docker, name())) {
+                    if (exists(docker, name())) {
                         step.done();
                         return true;
                     }

@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -30,17 +30,17 @@ final class HostImageBuild {
     private static final long DISK_FULL_THRESHOLD = 32_000_000L;
 
     private final DockerCli docker;
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
     private final ProgressListener progress;
     private final LocalMachine machine;
     private final long requiredBytes;
 
-    HostImageBuild(DockerCli docker, CacheFolder cache, ProgressListener progress) {
+    HostImageBuild(DockerCli docker, CacheDirectory cache, ProgressListener progress) {
         this(docker, cache, progress, REQUIRED_BYTES);
     }
 
     private HostImageBuild(
-            DockerCli docker, CacheFolder cache, ProgressListener progress, long requiredBytes) {
+            DockerCli docker, CacheDirectory cache, ProgressListener progress, long requiredBytes) {
         this.requiredBytes = requiredBytes;
         this.docker = docker;
         this.cache = cache;
@@ -127,7 +127,7 @@ final class HostImageBuild {
     }
 
     private String base(String ownBase) throws Failure, InterruptedException {
-        if (HostImage.there(docker, DEBIAN)) {
+        if (HostImage.exists(docker, DEBIAN)) {
             return DEBIAN;
         }
         boolean canBootstrap =
@@ -238,7 +238,7 @@ final class HostImageBuild {
     private DebianMirror mirror(Path work) throws Failure, InterruptedException, IOException {
         String named = machine.variable("RAPPEL_DEBIAN_MIRROR");
         DebianMirror mirror = DebianMirror.of(machine, named, work.resolve("apt"));
-        AptTrustFiles.layInto(work.resolve("context"), mirror);
+        AptTrustFiles.writeTo(work.resolve("context"), mirror);
         return mirror;
     }
 

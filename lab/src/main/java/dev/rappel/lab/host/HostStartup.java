@@ -2,7 +2,7 @@ package dev.rappel.lab.host;
 
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,16 +22,16 @@ final class HostStartup {
     private static final Duration CLEANUP_WINDOW = Duration.ofSeconds(2);
 
     private final DockerCli docker;
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
     private final String lab;
     private final List<HostSpec> specs;
     private final ProgressListener progress;
-    private final LabFolder folder;
+    private final LabDirectory directory;
     private final String attempt = UUID.randomUUID().toString();
 
     HostStartup(
             DockerCli docker,
-            CacheFolder cache,
+            CacheDirectory cache,
             String lab,
             List<HostSpec> specs,
             ProgressListener progress) {
@@ -39,7 +39,7 @@ final class HostStartup {
         this.cache = cache;
         this.lab = lab;
         this.progress = progress;
-        this.folder = LabFolder.of(cache, lab);
+        this.directory = LabDirectory.of(cache, lab);
         List<HostSpec> all = new ArrayList<>();
         if (specs.stream().anyMatch(spec -> spec.options().behindJump())) {
             all.add(HostSpec.standard(LabHosts.JUMP));
@@ -108,9 +108,9 @@ final class HostStartup {
 
     private LabHosts boot(String image, LabNetwork network) throws Failure, InterruptedException {
         // Delete any stale directory of a lab that Docker lost; its keys are no longer valid.
-        folder.delete();
-        folder.make();
-        folder.keyPair(folder.key(), "ed25519", "rappel lab " + lab);
+        directory.delete();
+        directory.make();
+        directory.keyPair(directory.key(), "ed25519", "rappel lab " + lab);
         List<LabHost> hosts = new ArrayList<>();
         List<Planned> planned = new ArrayList<>();
         for (int i = 0; i < specs.size(); i++) {
@@ -119,7 +119,7 @@ final class HostStartup {
             LabHost host =
                     new LabHost(
                             docker,
-                            folder,
+                            directory,
                             spec.name(),
                             address,
                             spec.options().sshPort(),
@@ -128,35 +128,35 @@ final class HostStartup {
             hosts.add(host);
             planned.add(new Planned(host, spec.options()));
         }
-        folder.write(folder.sshConfig(), SshClientFiles.config(folder, hosts));
+        directory.write(directory.sshConfig(), SshClientFiles.config(directory, hosts));
         each(planned, p -> seed(p, network));
         StringBuilder known = new StringBuilder();
         for (LabHost host : hosts) {
             for (String type : FirstBootFiles.KEY_TYPES) {
-                String key = folder.read(FirstBootFiles.publicKey(folder, host.name(), type));
+                String key = directory.read(FirstBootFiles.publicKey(directory, host.name(), type));
                 known.append(
                         SshClientFiles.knownHost(host.name(), host.address(), host.port(), key));
             }
         }
-        folder.write(folder.knownHosts(), known.toString());
+        directory.write(directory.knownHosts(), known.toString());
         each(
                 planned,
                 p -> {
-                    HostContainer.make(p.host(), container(image, network, p, hosts));
+                    HostContainer.create(p.host(), container(image, network, p, hosts));
                     HostContainer.start(p.host());
-                    p.host().booted(BOOT_TIMEOUT);
+                    p.host().awaitBoot(BOOT_TIMEOUT);
                     if (!p.host().behindJump()) {
                         ready(p.host());
                     }
                 });
         // Hosts behind the jump host are reachable only once it is up.
         each(hosts.stream().filter(LabHost::behindJump).toList(), HostStartup::ready);
-        return new LabHosts(docker, folder, hosts);
+        return new LabHosts(docker, directory, hosts);
     }
 
     private static void ready(LabHost host) throws Failure, InterruptedException {
-        host.sshReady(BOOT_TIMEOUT);
-        new HostCleanState(host).note();
+        host.awaitSsh(BOOT_TIMEOUT);
+        new HostCleanState(host).capture();
     }
 
     private static <T> void each(List<T> all, Step<T> step) throws Failure, InterruptedException {
@@ -178,14 +178,14 @@ final class HostStartup {
 
     private void seed(Planned planned, LabNetwork network) throws Failure, InterruptedException {
         FirstBootFiles.make(
-                folder,
+                directory,
                 planned.host().name(),
                 FirstBootScript.script(planned.options(), network.gateway()));
     }
 
     private List<String> container(
             String image, LabNetwork network, Planned planned, List<LabHost> neighbours) {
-        return HostContainer.words(
+        return HostContainer.createArguments(
                 image, lab, network, planned.host(), planned.options(), neighbours);
     }
 }

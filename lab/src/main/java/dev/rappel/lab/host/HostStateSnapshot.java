@@ -21,7 +21,7 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
 
     /** Captures the host's current state. */
     static HostStateSnapshot of(LabHost host) throws Failure, InterruptedException {
-        return parse(host.must(script("state") + "state; echo @@files; files").out());
+        return parse(host.execChecked(script("state") + "state; echo @@files; files").out());
     }
 
     /** Reads a script resource from {@code clean/}. */

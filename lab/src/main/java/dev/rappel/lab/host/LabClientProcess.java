@@ -66,7 +66,7 @@ public record LabClientProcess(ProcessHandle process, String program) {
     }
 
     /** Sends SIGTERM, then SIGKILL after 20 s. */
-    public void end() throws InterruptedException {
+    public void stop() throws InterruptedException {
         process.destroy();
         long limit = System.nanoTime() + GRACE.toNanos();
         while (process.isAlive() && System.nanoTime() < limit) {

@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class LabDockerDaemon {
     private final Path directory;
     private final Path stateFile;
 
-    LabDockerDaemon(LocalMachine machine, CacheFolder cache) {
+    LabDockerDaemon(LocalMachine machine, CacheDirectory cache) {
         this.machine = machine;
         this.directory = cache.root().resolve("docker");
         this.stateFile = cache.root().resolve("docker.started");

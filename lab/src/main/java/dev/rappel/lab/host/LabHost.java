@@ -18,7 +18,7 @@ public final class LabHost {
     private static final Duration EXEC_TIMEOUT = Duration.ofSeconds(60);
 
     private final DockerCli docker;
-    private final LabFolder folder;
+    private final LabDirectory directory;
     private final String name;
     private final String address;
     private final int port;
@@ -27,14 +27,14 @@ public final class LabHost {
 
     LabHost(
             DockerCli docker,
-            LabFolder folder,
+            LabDirectory folder,
             String name,
             String address,
             int port,
             String user,
             boolean behindJump) {
         this.docker = docker;
-        this.folder = folder;
+        this.directory = folder;
         this.name = name;
         this.address = address;
         this.port = port;
@@ -74,12 +74,12 @@ public final class LabHost {
      * Returns the container name. {@code docker exec -it NAME bash} opens a root shell on the host.
      */
     public String container() {
-        return containerFor(folder.lab(), name);
+        return containerFor(directory.lab(), name);
     }
 
     /** Returns the directory of this host's lab. */
-    public LabFolder folder() {
-        return folder;
+    public LabDirectory directory() {
+        return directory;
     }
 
     DockerCli docker() {
@@ -107,7 +107,7 @@ public final class LabHost {
     }
 
     /** Runs a script as root and requires it to succeed. */
-    LocalCommand.Result must(String script, String... args) throws Failure, InterruptedException {
+    LocalCommand.Result execChecked(String script, String... args) throws Failure, InterruptedException {
         LocalCommand.Result result = exec(script, args);
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "a command on host " + name + " failed")
@@ -125,7 +125,7 @@ public final class LabHost {
         return LocalCommand.of(
                         "ssh",
                         "-F",
-                        folder.sshConfig().toString(),
+                        directory.sshConfig().toString(),
                         "-o",
                         "BatchMode=yes",
                         name,
@@ -176,7 +176,7 @@ public final class LabHost {
      *
      * @throws Failure with the host's logs if this takes longer than {@code limit}
      */
-    public void sshReady(Duration limit) throws Failure, InterruptedException {
+    public void awaitSsh(Duration limit) throws Failure, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         LocalCommand.Result last;
         do {
@@ -184,7 +184,7 @@ public final class LabHost {
                     LocalCommand.of(
                                     "ssh",
                                     "-F",
-                                    folder.sshConfig().toString(),
+                                    directory.sshConfig().toString(),
                                     "-o",
                                     "BatchMode=yes",
                                     "-o",
@@ -205,7 +205,7 @@ public final class LabHost {
     }
 
     /** Waits until systemd has finished booting. */
-    void booted(Duration limit) throws Failure, InterruptedException {
+    void awaitBoot(Duration limit) throws Failure, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         String state;
         do {
@@ -246,7 +246,7 @@ public final class LabHost {
      * the host if it still differs afterwards.
      */
     public Reset reset() throws Failure, InterruptedException {
-        return new HostCleanState(this).bringBack();
+        return new HostCleanState(this).restore();
     }
 
     private List<String> evidence() throws InterruptedException {

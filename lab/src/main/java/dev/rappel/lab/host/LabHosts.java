@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.util.ArrayList;
@@ -19,12 +19,12 @@ public final class LabHosts {
     public static final String JUMP = "jump";
 
     private final DockerCli docker;
-    private final LabFolder folder;
+    private final LabDirectory directory;
     private final List<LabHost> all;
 
-    LabHosts(DockerCli docker, LabFolder folder, List<LabHost> all) {
+    LabHosts(DockerCli docker, LabDirectory folder, List<LabHost> all) {
         this.docker = docker;
-        this.folder = folder;
+        this.directory = folder;
         this.all = List.copyOf(all);
     }
 
@@ -33,7 +33,7 @@ public final class LabHosts {
             throws Failure, InterruptedException {
         HostSpecCheck.checkLab(lab);
         HostSpecCheck.check(specs);
-        CacheFolder cache = CacheFolder.ofThisUser();
+        CacheDirectory cache = CacheDirectory.ofThisUser();
         return up(DockerCli.ready(cache, progress), cache, lab, specs, progress);
     }
 
@@ -45,7 +45,7 @@ public final class LabHosts {
      */
     public static LabHosts up(
             DockerCli docker,
-            CacheFolder cache,
+            CacheDirectory cache,
             String lab,
             List<HostSpec> specs,
             ProgressListener progress)
@@ -56,9 +56,9 @@ public final class LabHosts {
     }
 
     /** Returns the existing hosts of a lab, even a partial one; empty if there are none. */
-    public static Optional<LabHosts> of(DockerCli docker, CacheFolder cache, String lab)
+    public static Optional<LabHosts> of(DockerCli docker, CacheDirectory cache, String lab)
             throws Failure, InterruptedException {
-        LabFolder folder = LabFolder.of(cache, lab);
+        LabDirectory folder = LabDirectory.of(cache, lab);
         List<String> containers =
                 docker.lines("ps", "-aq", "--filter", "label=" + DockerLabels.LAB + "=" + lab);
         if (containers.isEmpty()) {
@@ -125,7 +125,7 @@ public final class LabHosts {
      * @return the number of hosts removed
      */
     public static int down(
-            DockerCli docker, CacheFolder cache, String lab, ProgressListener progress)
+            DockerCli docker, CacheDirectory cache, String lab, ProgressListener progress)
             throws Failure, InterruptedException {
         HostSpecCheck.checkLab(lab);
         try (var step = progress.start("removing lab " + lab)) {
@@ -136,7 +136,7 @@ public final class LabHosts {
                     docker,
                     List.of("network", "rm"),
                     docker.lines("network", "ls", "-q", "--filter", filter));
-            LabFolder.of(cache, lab).delete();
+            LabDirectory.of(cache, lab).delete();
             step.done(containers.size() + " hosts");
             return containers.size();
         }
@@ -177,7 +177,7 @@ public final class LabHosts {
                 .orElseThrow(() ->
                         Failure.of(
                                         Failure.Kind.USAGE,
-                                        "lab %s has no host %s".formatted(folder.lab(), name))
+                                        "lab %s has no host %s".formatted(directory.lab(), name))
                                 .help(
                                         "hosts: "
                                                 + String.join(
@@ -185,8 +185,8 @@ public final class LabHosts {
                                                         all.stream().map(LabHost::name).toList())));
     }
 
-    public LabFolder folder() {
-        return folder;
+    public LabDirectory directory() {
+        return directory;
     }
 
     DockerCli docker() {

@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -18,10 +18,10 @@ final class LocalAptInstaller {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final LocalMachine machine;
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
     private final ProgressListener progress;
 
-    LocalAptInstaller(LocalMachine machine, CacheFolder cache, ProgressListener progress) {
+    LocalAptInstaller(LocalMachine machine, CacheDirectory cache, ProgressListener progress) {
         this.machine = machine;
         this.cache = cache;
         this.progress = progress;

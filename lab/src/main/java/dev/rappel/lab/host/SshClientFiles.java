@@ -21,7 +21,7 @@ final class SshClientFiles {
         return names + " " + words[0] + " " + words[1] + "\n";
     }
 
-    static String config(LabFolder folder, List<LabHost> hosts) {
+    static String config(LabDirectory folder, List<LabHost> hosts) {
         StringBuilder s = new StringBuilder();
         s.append("# Lab ").append(folder.lab()).append(". Use it with: ssh -F THIS-FILE HOST\n");
         for (LabHost host : hosts) {

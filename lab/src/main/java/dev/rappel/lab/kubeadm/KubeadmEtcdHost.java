@@ -45,7 +45,7 @@ public final class KubeadmEtcdHost {
                                 COPY,
                                 "bash",
                                 host.container(),
-                                packages.folder().toString(),
+                                packages.directory().toString(),
                                 STAGING_DIR,
                                 "bin",
                                 "debs",

@@ -2,7 +2,7 @@ package dev.rappel.lab.kubeadm;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
@@ -26,10 +26,10 @@ public final class NodePackageCache {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private final Path folder;
+    private final Path directory;
 
     private NodePackageCache(Path folder) {
-        this.folder = folder;
+        this.directory = folder;
     }
 
     /**
@@ -40,7 +40,7 @@ public final class NodePackageCache {
     static synchronized NodePackageCache get(LabHost debian, ProgressListener.Step step)
             throws Failure, InterruptedException {
         NodePackageCache packages = ofThisUser();
-        Path ready = packages.folder.resolve("ready-" + KUBERNETES_VERSION);
+        Path ready = packages.directory.resolve("ready-" + KUBERNETES_VERSION);
         if (Files.exists(ready)) {
             return packages;
         }
@@ -56,11 +56,11 @@ public final class NodePackageCache {
 
     /** Returns the current user's cache, which may still be empty. */
     public static NodePackageCache ofThisUser() {
-        return new NodePackageCache(CacheFolder.ofThisUser().root().resolve("kubernetes"));
+        return new NodePackageCache(CacheDirectory.ofThisUser().root().resolve("kubernetes"));
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     /** Returns the name of the Kubernetes image for this release. */
@@ -70,7 +70,7 @@ public final class NodePackageCache {
 
     /** Returns the release's image as an archive in {@code docker save} format. */
     public Path image(Release release) throws Failure, InterruptedException {
-        Path archive = folder.resolve("etcd-" + release.version() + ".tar");
+        Path archive = directory.resolve("etcd-" + release.version() + ".tar");
         // Hosts request the image concurrently.
         synchronized (NodePackageCache.class) {
             if (!Files.exists(archive)) {
@@ -86,9 +86,9 @@ public final class NodePackageCache {
 
     private void run(String script, String... arguments) throws Failure, InterruptedException {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot create " + folder).cause(e);
+            throw Failure.of(Failure.Kind.FAILED, "cannot create " + directory).cause(e);
         }
         LocalCommand.Result result =
                 LocalCommand.of(
@@ -96,7 +96,7 @@ public final class NodePackageCache {
                                                 Stream.of("bash", "-c", text(script), "bash"),
                                                 Stream.of(arguments))
                                         .toList())
-                        .in(folder)
+                        .in(directory)
                         .within(TIMEOUT)
                         .run();
         if (!result.ok()) {

@@ -88,7 +88,7 @@ final class EndpointChannel implements AutoCloseable {
     }
 
     /** Resets gRPC's reconnect backoff, so that an unavailable member is retried immediately. */
-    void hurry() {
+    void resetBackoff() {
         channel.resetConnectBackoff();
     }
 

@@ -16,8 +16,8 @@ record KeyReader(
         RatePacer pacer,
         OpenCalls calls) {
     void work() throws InterruptedException {
-        while (pacer.turn()) {
-            Optional<AcknowledgedWrites.Promise> promise = run.promised().any(random);
+        while (pacer.acquire()) {
+            Optional<AcknowledgedWrites.Promise> promise = run.acknowledgedWrites().any(random);
             // Before the first write, read any key: only availability is measured.
             String key = promise.map(AcknowledgedWrites.Promise::key).orElse(run.spec().prefix());
             long start = run.clock().now();
@@ -26,7 +26,7 @@ record KeyReader(
                             cluster.get(key),
                             response -> answered(promise, response, start),
                             thrown ->
-                                    run.tally()
+                                    run.recorder()
                                             .failed(
                                                     CallRecorder.Side.READS,
                                                     ErrorKind.of(thrown),
@@ -41,7 +41,7 @@ record KeyReader(
     private void answered(
             Optional<AcknowledgedWrites.Promise> promise, RangeResponse response, long start) {
         long end = run.clock().now();
-        run.tally().ok(CallRecorder.Side.READS, start, end);
+        run.recorder().ok(CallRecorder.Side.READS, start, end);
         run.leaders().term(response.getHeader().getRaftTerm(), end);
         promise.ifPresent(before -> check(before, response, end));
     }
@@ -54,7 +54,7 @@ record KeyReader(
         OptionalLong sequence =
                 found.map(value -> run.payload().sequence(before.key(), value))
                         .orElse(OptionalLong.empty());
-        if (sequence.isEmpty() || !run.promised().mayBeFound(before, sequence.getAsLong())) {
+        if (sequence.isEmpty() || !run.acknowledgedWrites().mayBeFound(before, sequence.getAsLong())) {
             run.wrong(
                     new WrongRead(
                             before.key(),

@@ -10,10 +10,10 @@ record KeyWriter(
         RatePacer pacer,
         OpenCalls calls) {
     void work() throws InterruptedException {
-        while (pacer.turn()) {
+        while (pacer.acquire()) {
             KeySchedule.Write write = schedule.next();
             byte[] value = run.payload().of(write.key(), write.sequence());
-            run.promised().attempt(write.key(), write.sequence());
+            run.acknowledgedWrites().attempt(write.key(), write.sequence());
             long start = run.clock().now();
             OpenCalls.State state =
                     calls.send(
@@ -32,13 +32,13 @@ record KeyWriter(
 
     private void acknowledged(String key, PutResponse response, long start) {
         long end = run.clock().now();
-        run.promised().acknowledge(key, response.getHeader().getRevision(), end);
-        run.tally().ok(CallRecorder.Side.WRITES, start, end);
+        run.acknowledgedWrites().acknowledge(key, response.getHeader().getRevision(), end);
+        run.recorder().ok(CallRecorder.Side.WRITES, start, end);
         run.leaders().term(response.getHeader().getRaftTerm(), end);
     }
 
     private void failed(String key, Throwable thrown) {
-        run.promised().giveUp(key);
-        run.tally().failed(CallRecorder.Side.WRITES, ErrorKind.of(thrown), run.clock().now());
+        run.acknowledgedWrites().giveUp(key);
+        run.recorder().failed(CallRecorder.Side.WRITES, ErrorKind.of(thrown), run.clock().now());
     }
 }

@@ -124,7 +124,7 @@ public final class LoadClient implements AutoCloseable {
             run.leaders().status(channel.endpoint().toString(), status, run.clock().now());
         } catch (StatusRuntimeException e) {
             // The member is unavailable; the writers' calls measure the impact.
-            channel.hurry();
+            channel.resetBackoff();
         }
     }
 
@@ -135,7 +135,7 @@ public final class LoadClient implements AutoCloseable {
 
     /** Starts a new phase, for which calls and gaps are also counted separately. */
     public void mark(String phase) {
-        run.tally().mark(phase);
+        run.recorder().mark(phase);
     }
 
     /**
@@ -161,11 +161,11 @@ public final class LoadClient implements AutoCloseable {
             }
             var outcome =
                     new WriteVerifier(run.spec(), channels, run.clock())
-                            .verify(run.promised().promises());
+                            .verify(run.acknowledgedWrites().promises());
             LoadReport result = report(end, outcome, true);
             if (result.ok() && !run.spec().keepKeys()) {
                 boolean removed =
-                        new KeyCleanup(run.spec(), channels).sweep(run.promised().promises());
+                        new KeyCleanup(run.spec(), channels).sweep(run.acknowledgedWrites().promises());
                 result = report(end, outcome, !removed);
             }
             report = result;
@@ -181,9 +181,9 @@ public final class LoadClient implements AutoCloseable {
                 run.spec().prefix(),
                 run.clock().began(),
                 Duration.ofNanos(end),
-                run.tally().total(CallRecorder.Side.WRITES, end),
-                run.tally().total(CallRecorder.Side.READS, end),
-                run.tally().phases(end),
+                run.recorder().total(CallRecorder.Side.WRITES, end),
+                run.recorder().total(CallRecorder.Side.READS, end),
+                run.recorder().phases(end),
                 run.leaders().leadership(run.clock()),
                 run.leaders().versions(),
                 outcome.verification(),

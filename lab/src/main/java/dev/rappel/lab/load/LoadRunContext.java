@@ -11,9 +11,9 @@ final class LoadRunContext {
     private final LoadSpec spec;
     private final RunClock clock = RunClock.start();
     private final WrittenValueFormat payload;
-    private final AcknowledgedWrites promised = new AcknowledgedWrites();
+    private final AcknowledgedWrites acknowledgedWrites = new AcknowledgedWrites();
     private final LeaderWatch leaders = new LeaderWatch();
-    private final CallRecorder tally = new CallRecorder(clock, "start");
+    private final CallRecorder recorder = new CallRecorder(clock, "start");
     private final List<WrongRead> wrongReads = new ArrayList<>();
     private long wrongReadCount;
 
@@ -34,21 +34,21 @@ final class LoadRunContext {
         return payload;
     }
 
-    AcknowledgedWrites promised() {
-        return promised;
+    AcknowledgedWrites acknowledgedWrites() {
+        return acknowledgedWrites;
     }
 
     LeaderWatch leaders() {
         return leaders;
     }
 
-    CallRecorder tally() {
-        return tally;
+    CallRecorder recorder() {
+        return recorder;
     }
 
     /** Creates a tracker for one thread's pending calls. */
     OpenCalls calls() {
-        return new OpenCalls(spec.patience());
+        return new OpenCalls(spec.timeout());
     }
 
     void wrong(WrongRead read) {
@@ -75,15 +75,15 @@ final class LoadRunContext {
     LoadSnapshot snapshot() {
         return new LoadSnapshot(
                 Duration.ofNanos(clock.now()),
-                tally.phase(),
-                tally.ok(CallRecorder.Side.WRITES),
-                tally.failed(CallRecorder.Side.WRITES),
-                tally.ok(CallRecorder.Side.READS),
-                tally.failed(CallRecorder.Side.READS),
+                recorder.phase(),
+                recorder.ok(CallRecorder.Side.WRITES),
+                recorder.failed(CallRecorder.Side.WRITES),
+                recorder.ok(CallRecorder.Side.READS),
+                recorder.failed(CallRecorder.Side.READS),
                 wrongReadCount(),
-                tally.waiting(CallRecorder.Side.WRITES),
-                tally.longestGap(CallRecorder.Side.WRITES),
-                tally.longestGap(CallRecorder.Side.READS),
+                recorder.waiting(CallRecorder.Side.WRITES),
+                recorder.longestGap(CallRecorder.Side.WRITES),
+                recorder.longestGap(CallRecorder.Side.READS),
                 leaders.changes());
     }
 }

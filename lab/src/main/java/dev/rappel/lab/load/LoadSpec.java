@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param writers the number of writer threads
  * @param readers the number of threads doing linearizable reads
  * @param callDeadline the timeout for each call
- * @param patience how long a thread waits for a response before sending its next call, with another
+ * @param timeout how long a thread waits for a response before sending its next call, with another
  *     key, concurrently. Applications have several requests in flight, and without this a
  *     one-second outage would appear as long as the call deadline. Set it to the call deadline for
  *     one call at a time
@@ -38,7 +38,7 @@ public record LoadSpec(
         int writers,
         int readers,
         Duration callDeadline,
-        Duration patience,
+        Duration timeout,
         Duration verifyDeadline,
         int valueSize,
         String prefix,
@@ -88,7 +88,7 @@ public record LoadSpec(
         });
     }
 
-    public LoadSpec patience(Duration time) {
+    public LoadSpec timeout(Duration time) {
         return with(draft -> draft.patience = time);
     }
 
@@ -139,7 +139,7 @@ public record LoadSpec(
             writers = from.writers;
             readers = from.readers;
             callDeadline = from.callDeadline;
-            patience = from.patience;
+            patience = from.timeout;
             verifyDeadline = from.verifyDeadline;
             valueSize = from.valueSize;
             prefix = from.prefix;
@@ -204,7 +204,7 @@ public record LoadSpec(
                     "invalid value size: " + valueSize + " bytes",
                     "choose 1 to 1000000: etcd rejects requests above 1.5 MiB");
         }
-        if (!callDeadline.isPositive() || !patience.isPositive() || !verifyDeadline.isPositive()) {
+        if (!callDeadline.isPositive() || !timeout.isPositive() || !verifyDeadline.isPositive()) {
             throw usage("deadlines must be positive", "choose at least 1 ms");
         }
         if (prefix.isEmpty()) {

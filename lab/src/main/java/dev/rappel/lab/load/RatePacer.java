@@ -28,7 +28,7 @@ final class RatePacer {
     }
 
     /** Waits for the next slot. Returns false if the run has ended. */
-    boolean turn() throws InterruptedException {
+    boolean acquire() throws InterruptedException {
         if (intervalNanos > 0) {
             long now = clock.now();
             long slot = next.getAndUpdate(at -> Math.max(at, now) + intervalNanos);

@@ -90,7 +90,7 @@ final class WriteVerifier {
         List<Missing> missing = new ArrayList<>();
         int page = Math.clamp(PAGE_BYTES / (spec.valueSize() + 100L), 1, MAX_PAGE_KEYS);
         Optional<ErrorKind> problem = Optional.empty();
-        channel.hurry();
+        channel.resetBackoff();
         // Bound each page by known keys: with only a limit, etcd counts all remaining keys on every
         // request.
         for (int from = 0; from < promises.size(); ) {
@@ -109,7 +109,7 @@ final class WriteVerifier {
                     return new Seen(channel.endpoint(), problem, missing);
                 }
                 TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());
-                channel.hurry();
+                channel.resetBackoff();
             }
         }
         var _ = firstDoneNanos.accumulateAndGet(clock.now(), Math::min);

@@ -69,11 +69,11 @@ record ArchiveUnpacker(Limits limits) {
             throw refused(archive, "it cannot be read: " + e.getMessage()).cause(e);
         }
         for (String program : new String[] {"etcd", "etcdctl", "etcdutl"}) {
-            Path path = into.resolve(id.topFolder()).resolve(program);
+            Path path = into.resolve(id.topDirectory()).resolve(program);
             boolean needed = !program.equals("etcdutl") || id.version().hasEtcdutl();
             if (needed && !Files.isExecutable(path)) {
                 throw refused(
-                        archive, "it is missing the executable " + id.topFolder() + "/" + program);
+                        archive, "it is missing the executable " + id.topDirectory() + "/" + program);
             }
         }
     }
@@ -87,10 +87,10 @@ record ArchiveUnpacker(Limits limits) {
         if (Arrays.asList(segments).contains("..")) {
             throw refused(archive, "it contains a path that escapes the archive, " + quoted(name));
         }
-        if (!segments[0].equals(id.topFolder())) {
+        if (!segments[0].equals(id.topDirectory())) {
             throw refused(
                     archive,
-                    "it contains %s, which is outside %s/".formatted(quoted(name), id.topFolder()));
+                    "it contains %s, which is outside %s/".formatted(quoted(name), id.topDirectory()));
         }
         if (entry.isSymbolicLink() || entry.isLink()) {
             throw refused(archive, "it contains a link, " + quoted(name));

@@ -38,15 +38,15 @@ final class ArchiveWriter {
         try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(archive));
                 OutputStream packed = new GzipCompressorOutputStream(file, gzip);
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(packed)) {
-            put(tar, entry(id.topFolder() + "/", 0755));
-            TarArchiveEntry text = entry(id.topFolder() + "/README.md", 0644);
+            put(tar, entry(id.topDirectory() + "/", 0755));
+            TarArchiveEntry text = entry(id.topDirectory() + "/README.md", 0644);
             byte[] bytes = readme.getBytes(StandardCharsets.UTF_8);
             text.setSize(bytes.length);
             tar.putArchiveEntry(text);
             tar.write(bytes);
             tar.closeArchiveEntry();
             for (Map.Entry<String, Path> binary : new TreeMap<>(binaries).entrySet()) {
-                TarArchiveEntry entry = entry(id.topFolder() + "/" + binary.getKey(), 0755);
+                TarArchiveEntry entry = entry(id.topDirectory() + "/" + binary.getKey(), 0755);
                 entry.setSize(Files.size(binary.getValue()));
                 tar.putArchiveEntry(entry);
                 Files.copy(binary.getValue(), tar);

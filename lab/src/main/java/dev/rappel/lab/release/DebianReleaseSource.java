@@ -116,7 +116,7 @@ record DebianReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     private static List<String> download(ReleaseId id) {
-        String suffix = ":" + id.arch().debianWord() + "=" + VERSION + "*";
+        String suffix = ":" + id.arch().debianName() + "=" + VERSION + "*";
         return List.of("download", "etcd-server" + suffix, "etcd-client" + suffix);
     }
 

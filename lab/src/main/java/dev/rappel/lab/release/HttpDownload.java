@@ -110,7 +110,7 @@ final class HttpDownload implements AutoCloseable {
             } finally {
                 answer.cancel(true);
             }
-        } catch (Gone e) {
+        } catch (TransferException e) {
             return trouble(e.reason);
         } catch (IOException e) {
             throw DiskErrorExplainer.of("downloading " + to.getFileName(), to, e);
@@ -134,11 +134,11 @@ final class HttpDownload implements AutoCloseable {
     }
 
     /** A server or network failure. */
-    private static final class Gone extends Exception {
+    private static final class TransferException extends Exception {
         private static final long serialVersionUID = 1L;
         private final String reason;
 
-        Gone(String reason) {
+        TransferException(String reason) {
             super(reason);
             this.reason = reason;
         }
@@ -149,17 +149,17 @@ final class HttpDownload implements AutoCloseable {
             OngoingDownload file,
             String host,
             ProgressListener.Step step)
-            throws Gone, Failure, InterruptedException {
+            throws TransferException, Failure, InterruptedException {
         while (true) {
             try {
                 return answer.get(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 Duration silent = file.silence();
                 if (!file.hasBegun() && silent.compareTo(timeouts.answer()) > 0) {
-                    throw new Gone(host + " did not respond within " + seconds(timeouts.answer()));
+                    throw new TransferException(host + " did not respond within " + seconds(timeouts.answer()));
                 }
                 if (file.hasBegun() && silent.compareTo(timeouts.stall()) > 0) {
-                    throw new Gone(
+                    throw new TransferException(
                             "%s sent nothing for %s after %s"
                                     .formatted(host, seconds(timeouts.stall()), file.progress()));
                 }
@@ -172,38 +172,38 @@ final class HttpDownload implements AutoCloseable {
         }
     }
 
-    private Gone classify(ExecutionException e, OngoingDownload file, String host) throws Failure {
+    private TransferException classify(ExecutionException e, OngoingDownload file, String host) throws Failure {
         String last = "";
         boolean isRefused = false;
         for (Throwable t = e.getCause(); t != null; t = t.getCause()) {
             switch (t) {
                 case OngoingDownload.TooLong tooLong -> {
-                    return new Gone(host + " sent more data than the size limit allows");
+                    return new TransferException(host + " sent more data than the size limit allows");
                 }
                 case OngoingDownload.NotWritten disk ->
                         throw DiskErrorExplainer.uninterrupted(
                                 "downloading", file.path(), disk.error);
                 case HttpConnectTimeoutException late -> {
-                    return new Gone(
+                    return new TransferException(
                             host
                                     + " did not accept a connection within "
                                     + seconds(timeouts.connect()));
                 }
                 case UnresolvedAddressException unknown -> {
-                    return new Gone("cannot resolve " + host);
+                    return new TransferException("cannot resolve " + host);
                 }
                 // Keep looking: a DNS failure appears as the cause of this exception.
                 case ConnectException refused -> isRefused = true;
                 case SSLException tls -> {
-                    return new Gone("TLS failed with " + host + ": " + tls.getMessage());
+                    return new TransferException("TLS failed with " + host + ": " + tls.getMessage());
                 }
                 default -> last = String.valueOf(t.getMessage());
             }
         }
         if (isRefused) {
-            return new Gone(host + " refused the connection");
+            return new TransferException(host + " refused the connection");
         }
-        return new Gone(
+        return new TransferException(
                 file.hasBegun()
                         ? host + " closed the connection after " + file.progress()
                         : host + " did not respond: " + last);

@@ -49,7 +49,7 @@ record MirrorReleaseSource(
         try (HttpDownload download = new HttpDownload(deadlines)) {
             boolean perVersionOnly = kind == ArchiveOrigin.Kind.OFFICIAL;
             String reason = "it has no " + id.archiveName() + " (HTTP 404)";
-            for (String directory : List.of(id.versionFolder() + "/", "")) {
+            for (String directory : List.of(id.versionDirectory() + "/", "")) {
                 if (directory.isEmpty() && perVersionOnly) {
                     break;
                 }

@@ -21,7 +21,7 @@ public enum ReleaseArch {
      *
      * @throws Failure if etcd has no releases for it
      */
-    public static ReleaseArch here() throws Failure {
+    public static ReleaseArch current() throws Failure {
         return of(System.getProperty("os.arch"));
     }
 
@@ -46,7 +46,7 @@ public enum ReleaseArch {
     }
 
     /** Returns Debian's name for the architecture. */
-    String debianWord() {
+    String debianName() {
         return debian;
     }
 

@@ -39,17 +39,17 @@ record ReleaseId(EtcdVersion version, ReleaseArch arch) {
     }
 
     /** Returns the per-version directory name, such as {@code v3.7.1}. */
-    String versionFolder() {
+    String versionDirectory() {
         return "v" + version;
     }
 
     /** Returns the archive's top-level directory, which contains the binaries. */
-    String topFolder() {
+    String topDirectory() {
         return "etcd-v" + version + "-linux-" + arch;
     }
 
     String archiveName() {
-        return topFolder() + ".tar.gz";
+        return topDirectory() + ".tar.gz";
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A source of release archives. */
 sealed interface ReleaseSource
-        permits FolderReleaseSource, MirrorReleaseSource, GoReleaseSource, DebianReleaseSource {
+        permits DirectoryReleaseSource, MirrorReleaseSource, GoReleaseSource, DebianReleaseSource {
     /** Returns a display name, such as a directory, a host or "Go modules". */
     String name();
 

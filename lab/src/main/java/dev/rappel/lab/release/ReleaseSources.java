@@ -41,13 +41,13 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
         int colon = text.indexOf(':');
         String scheme = colon < 0 ? "" : text.substring(0, colon).toLowerCase(Locale.ROOT);
         if (!scheme.matches("[a-z][a-z0-9+.-]*")) {
-            return new FolderReleaseSource(Path.of(text).toAbsolutePath().normalize());
+            return new DirectoryReleaseSource(Path.of(text).toAbsolutePath().normalize());
         }
         try {
             URI uri = new URI(text);
             boolean plain = uri.getRawQuery() == null && uri.getRawFragment() == null;
             if (scheme.equals("file") && plain) {
-                return new FolderReleaseSource(Path.of(uri.getPath()).toAbsolutePath().normalize());
+                return new DirectoryReleaseSource(Path.of(uri.getPath()).toAbsolutePath().normalize());
             }
             if ((scheme.equals("http") || scheme.equals("https"))
                     && plain

@@ -2,7 +2,7 @@ package dev.rappel.lab.release;
 
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseSource.Outcome;
 import java.io.IOException;
@@ -27,7 +27,7 @@ public final class ReleaseStore {
     /** The last 3.4 release, which a cluster can be downgraded to. */
     public static final EtcdVersion LAST_34 = new EtcdVersion(3, 4, 45);
 
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> environment;
     private final URI etcd;
     private final ReleaseTimeouts timeouts;
@@ -46,21 +46,21 @@ public final class ReleaseStore {
      * @param etcd the base URL of the official downloads
      */
     ReleaseStore(Path folder, Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts) {
-        this.folder = folder.toAbsolutePath().normalize();
+        this.directory = folder.toAbsolutePath().normalize();
         this.environment = Map.copyOf(environment);
         this.etcd = etcd;
         this.timeouts = timeouts;
-        this.unpacked = new UnpackedReleases(this.folder.resolve("unpacked"));
+        this.unpacked = new UnpackedReleases(this.directory.resolve("unpacked"));
     }
 
     /** Returns the current user's store. */
     public static ReleaseStore ofThisUser() {
         return new ReleaseStore(
-                CacheFolder.ofThisUser().releases(), System.getenv(), ReleaseTimeouts.usual());
+                CacheDirectory.ofThisUser().releases(), System.getenv(), ReleaseTimeouts.defaults());
     }
 
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     /**
@@ -109,7 +109,7 @@ public final class ReleaseStore {
     public Optional<Release> find(EtcdVersion version, ReleaseArch arch)
             throws Failure, InterruptedException {
         ReleaseId id = new ReleaseId(version, arch);
-        Optional<Path> archive = FolderReleaseSource.archive(folder, id);
+        Optional<Path> archive = DirectoryReleaseSource.archive(directory, id);
         return archive.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ready(id, archive.get(), ProgressListener.SILENT));
@@ -118,24 +118,24 @@ public final class ReleaseStore {
     /** Lists the stored archives by version, without verifying them. */
     public List<StoredArchive> list() throws Failure, InterruptedException {
         try {
-            return new ReleaseStoreListing(folder).all();
+            return new ReleaseStoreListing(directory).all();
         } catch (IOException e) {
-            throw DiskErrorExplainer.of("reading " + folder, folder, e);
+            throw DiskErrorExplainer.of("reading " + directory, directory, e);
         }
     }
 
     private Optional<Release> obtain(ReleaseId id, ProgressListener progress, List<String> reasons)
             throws Failure, InterruptedException {
-        Optional<Path> stored = FolderReleaseSource.archive(folder, id);
+        Optional<Path> stored = DirectoryReleaseSource.archive(directory, id);
         if (stored.isPresent()) {
             return Optional.of(ready(id, stored.get(), progress));
         }
         try (ProgressListener.Step step = progress.start(id.toString());
                 ReleaseLock _ = lock(id, step);
-                WorkFolder work = WorkFolder.make(workFolders(), id)) {
+                WorkDirectory work = WorkDirectory.make(workDirectories(), id)) {
             // Another process may have fetched it while we waited for the lock.
-            if (FolderReleaseSource.archive(folder, id).isEmpty()) {
-                reasons.add("the store " + folder + ": not found");
+            if (DirectoryReleaseSource.archive(directory, id).isEmpty()) {
+                reasons.add("the store " + directory + ": not found");
                 Optional<Outcome.Found> found = firstOf(id, work, step, reasons);
                 if (found.isEmpty()) {
                     return Optional.empty();
@@ -144,12 +144,12 @@ public final class ReleaseStore {
                 step.done(found.get().origin().toString());
             }
         }
-        Optional<Path> now = FolderReleaseSource.archive(folder, id);
+        Optional<Path> now = DirectoryReleaseSource.archive(directory, id);
         return now.isEmpty() ? Optional.empty() : Optional.of(ready(id, now.get(), progress));
     }
 
     private Optional<Outcome.Found> firstOf(
-            ReleaseId id, WorkFolder work, ProgressListener.Step step, List<String> reasons)
+            ReleaseId id, WorkDirectory work, ProgressListener.Step step, List<String> reasons)
             throws Failure, InterruptedException {
         for (ReleaseSource source : ReleaseSources.of(environment, etcd, timeouts).inOrder()) {
             step.now(source.name());
@@ -168,15 +168,15 @@ public final class ReleaseStore {
     }
 
     /** Verifies a fetched archive and adds it to the store. An invalid archive is never stored. */
-    private void store(ReleaseId id, Outcome.Found found, WorkFolder work)
+    private void store(ReleaseId id, Outcome.Found found, WorkDirectory work)
             throws Failure, InterruptedException {
         try {
             String sha256 =
                     verifyChecksum(found.archive(), found.sha256(), found.origin().toString());
-            if (!unpacked.isSound(sha256)) {
+            if (!unpacked.isIntact(sha256)) {
                 unpacked.unpack(found.archive(), sha256, id, work.fresh());
             }
-            Path versionDir = Files.createDirectories(folder.resolve(id.versionFolder()));
+            Path versionDir = Files.createDirectories(directory.resolve(id.versionDirectory()));
             Path archive = versionDir.resolve(id.archiveName());
             // Move the archive last, because its presence marks the release as stored.
             new OriginFile(found.origin(), sha256).write(archive);
@@ -184,7 +184,7 @@ public final class ReleaseStore {
             ChecksumFile.read(digests).with(id.archiveName(), sha256).write(digests);
             Files.move(found.archive(), archive, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw DiskErrorExplainer.of("storing " + id, folder, e);
+            throw DiskErrorExplainer.of("storing " + id, directory, e);
         }
     }
 
@@ -192,12 +192,12 @@ public final class ReleaseStore {
             throws Failure, InterruptedException {
         try {
             String sha256 =
-                    verifyChecksum(archive, FolderReleaseSource.promised(archive), "in the store");
-            if (!unpacked.isSound(sha256)) {
+                    verifyChecksum(archive, DirectoryReleaseSource.expectedChecksum(archive), "in the store");
+            if (!unpacked.isIntact(sha256)) {
                 try (ProgressListener.Step step = progress.start("unpacking " + id);
                         ReleaseLock _ = lock(id, step);
-                        WorkFolder work = WorkFolder.make(workFolders(), id)) {
-                    if (!unpacked.isSound(sha256)) {
+                        WorkDirectory work = WorkDirectory.make(workDirectories(), id)) {
+                    if (!unpacked.isIntact(sha256)) {
                         unpacked.unpack(archive, sha256, id, work.fresh());
                     }
                     step.done();
@@ -211,7 +211,7 @@ public final class ReleaseStore {
                     unpacked.programs(sha256, id),
                     OriginFile.read(archive, sha256));
         } catch (IOException e) {
-            throw DiskErrorExplainer.of("reading " + archive, folder, e);
+            throw DiskErrorExplainer.of("reading " + archive, directory, e);
         }
     }
 
@@ -222,7 +222,7 @@ public final class ReleaseStore {
         if (sha256.equals(expectedSha256)) {
             return sha256;
         }
-        boolean stored = archive.startsWith(folder) && !archive.startsWith(workFolders());
+        boolean stored = archive.startsWith(directory) && !archive.startsWith(workDirectories());
         throw Failure.of(
                         Failure.Kind.REFUSED,
                         archive.getFileName() + ", " + where + ", has the wrong checksum")
@@ -238,11 +238,11 @@ public final class ReleaseStore {
     private ReleaseLock lock(ReleaseId id, ProgressListener.Step step)
             throws Failure, InterruptedException {
         return ReleaseLock.take(
-                workFolders().resolve(id.topFolder() + ".lock"), id, timeouts.lock(), step);
+                workDirectories().resolve(id.topDirectory() + ".lock"), id, timeouts.lock(), step);
     }
 
-    private Path workFolders() {
-        return folder.resolve(".work");
+    private Path workDirectories() {
+        return directory.resolve(".work");
     }
 
     private Failure unavailable(ReleaseId id) {
@@ -251,7 +251,7 @@ public final class ReleaseStore {
                         .formatted(
                                 id.archiveName(),
                                 ReleaseId.SUMS,
-                                folder.resolve(id.versionFolder()),
+                                directory.resolve(id.versionDirectory()),
                                 ReleaseSources.VARIABLE);
         String alternative =
                 GoReleaseSource.PINNED.contains(id.version())

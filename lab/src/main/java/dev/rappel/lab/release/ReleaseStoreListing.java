@@ -21,7 +21,7 @@ record ReleaseStoreListing(Path folder) {
         for (Path file : candidates()) {
             Optional<ReleaseId> id = ReleaseId.ofArchive(file.getFileName().toString());
             if (id.isPresent()
-                    && FolderReleaseSource.archive(folder, id.get()).equals(Optional.of(file))) {
+                    && DirectoryReleaseSource.archive(folder, id.get()).equals(Optional.of(file))) {
                 found.add(
                         new StoredArchive(
                                 id.get().version(),

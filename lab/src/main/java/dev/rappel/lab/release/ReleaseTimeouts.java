@@ -14,7 +14,7 @@ import java.time.Duration;
 public record ReleaseTimeouts(
         Duration connect, Duration answer, Duration stall, Duration build, Duration lock) {
     /** Returns defaults that suit a slow network and a small machine. */
-    public static ReleaseTimeouts usual() {
+    public static ReleaseTimeouts defaults() {
         return new ReleaseTimeouts(
                 Duration.ofSeconds(4),
                 Duration.ofSeconds(10),

@@ -18,7 +18,7 @@ record UnpackedReleases(Path folder) {
     private static final String CONTENT = "CONTENT";
 
     /** Whether the extracted copy exists and is unmodified. */
-    boolean isSound(String sha256) throws IOException {
+    boolean isIntact(String sha256) throws IOException {
         Path directory = folder.resolve(sha256);
         ChecksumFile content = ChecksumFile.read(directory.resolve(CONTENT));
         for (Map.Entry<String, String> file : content.byName().entrySet()) {
@@ -53,7 +53,7 @@ record UnpackedReleases(Path folder) {
 
     /** Returns the directory of an extracted archive's binaries. */
     Path programs(String sha256, ReleaseId id) {
-        return folder.resolve(sha256).resolve(id.topFolder());
+        return folder.resolve(sha256).resolve(id.topDirectory());
     }
 
     private static ChecksumFile content(Path root) throws IOException {

@@ -12,7 +12,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ssh")
 final class ConnectIT {
     private static final String LAB = "ssh1-connect";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static DockerCli docker;
@@ -76,7 +76,7 @@ final class ConnectIT {
     /** A target that uses the lab's ssh configuration and extra arguments. */
     private static SshTarget target(String host, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
-        all.addAll(List.of("-F", hosts.folder().sshConfig().toString()));
+        all.addAll(List.of("-F", hosts.directory().sshConfig().toString()));
         return SshTarget.of(host, host).withArguments(all);
     }
 
@@ -178,7 +178,7 @@ final class ConnectIT {
     void the_proxy_command_that_inventories_have_is_a_jump() throws Exception {
         String command =
                 "ProxyCommand=ssh -W %h:%p -q -F "
-                        + hosts.folder().sshConfig()
+                        + hosts.directory().sshConfig()
                         + " "
                         + LabHosts.JUMP;
         try (SshConnector connector = connector();
@@ -211,7 +211,7 @@ final class ConnectIT {
                 Host *
                   Include %s
                 """
-                        .formatted(folder, hosts.folder().sshConfig()));
+                        .formatted(folder, hosts.directory().sshConfig()));
         SshTarget inner =
                 SshTarget.of("inner", "inner").withArguments(List.of("-F", config.toString()));
 
@@ -253,7 +253,7 @@ final class ConnectIT {
                 Host *
                   Include %s
                 """
-                        .formatted(used, hosts.folder().knownHosts(), hosts.folder().sshConfig()));
+                        .formatted(used, hosts.directory().knownHosts(), hosts.directory().sshConfig()));
         SshTarget plain =
                 SshTarget.of("plain", "plain").withArguments(List.of("-F", config.toString()));
         SshTarget inner = SshTarget.of("inner", "inner").withArguments(plain.arguments());
@@ -446,7 +446,7 @@ final class ConnectIT {
                         done >sshd_config.d/00-keys.conf
                         systemctl restart ssh
                         """);
-        hosts.host("plain").sshReady(LIMIT);
+        hosts.host("plain").awaitSsh(LIMIT);
         for (String type : List.of("rsa", "ecdsa")) {
             Path known = folder.resolve(type);
             String key =
@@ -597,7 +597,7 @@ final class ConnectIT {
                                             "-o",
                                             "User=ops",
                                             "-o",
-                                            "UserKnownHostsFile=" + hosts.folder().knownHosts(),
+                                            "UserKnownHostsFile=" + hosts.directory().knownHosts(),
                                             "-o",
                                             "IdentityAgent=" + socket));
             try (SshConnector connector = connector();
@@ -640,7 +640,7 @@ final class ConnectIT {
                 .exec(
                         "echo 'ops:open sesame' | chpasswd; printf 'PasswordAuthentication yes\\n' >"
                                 + " /etc/ssh/sshd_config.d/00-password.conf; systemctl restart ssh");
-        hosts.host("port").sshReady(LIMIT);
+        hosts.host("port").awaitSsh(LIMIT);
         try (SshConnector connector = connector();
                 SshConnection connection = connector.connect(withPassword("open sesame"), LIMIT)) {
             assertThat(run(connection, "id -un")).isEqualTo("ops\n");
@@ -715,12 +715,12 @@ final class ConnectIT {
         LabHost jump = hosts.host(LabHosts.JUMP);
         try (SshConnector connector = connector();
                 SshConnection there = connector.connect(inner, LIMIT)) {
-            assertThat(there.silent()).isEmpty();
+            assertThat(there.firstUnresponsive()).isEmpty();
             HostFaults.inject(jump, new HostFault.Pause());
             assertThatThrownBy(() -> connector.connect(inner, LIMIT))
                     .hasMessageStartingWith(
                             "cannot reach inner: its jump host jump stopped responding");
-            assertThat(there.silent().orElseThrow().target().name()).isEqualTo("jump");
+            assertThat(there.firstUnresponsive().orElseThrow().target().name()).isEqualTo("jump");
         } finally {
             HostFaults.undo(jump, new HostFault.Pause());
         }
@@ -747,7 +747,7 @@ final class ConnectIT {
                         new LocalUserAndHost("eva", folder, Map.of()), folder.resolve("etc"));
         SshSettings settings =
                 reader.read(
-                        new SshConfigQuery.Question(
+                        new SshConfigQuery.Query(
                                 "web1",
                                 OptionalInt.of(2222),
                                 Optional.of("ops"),
@@ -799,7 +799,7 @@ final class ConnectIT {
     }
 
     private static SshTarget withKey(Path key) {
-        return withKey(key, hosts.folder().knownHosts());
+        return withKey(key, hosts.directory().knownHosts());
     }
 
     private static SshTarget withKey(Path key, Path known, String... more) {
@@ -830,7 +830,7 @@ final class ConnectIT {
                                         "-o",
                                         "IdentityFile=none",
                                         "-o",
-                                        "UserKnownHostsFile=" + hosts.folder().knownHosts()));
+                                        "UserKnownHostsFile=" + hosts.directory().knownHosts()));
         return new SshTarget(
                 target.name(),
                 target.address(),

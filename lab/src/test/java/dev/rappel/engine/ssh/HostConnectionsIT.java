@@ -19,7 +19,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
 import java.nio.ByteBuffer;
@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HostConnectionsIT {
     private static final String LAB = "links-it";
     private static final String PASSWORD = "it's a $ecret\\";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
     private static final RunAs ROOT = RunAs.of("root");
 
@@ -124,7 +124,7 @@ final class HostConnectionsIT {
                 Optional.empty(),
                 Optional.empty(),
                 sudoPassword.map(word -> new Value.Secret(new Value.Text(word))),
-                List.of("-F", host.folder().sshConfig().toString()),
+                List.of("-F", host.directory().sshConfig().toString()),
                 Optional.empty());
     }
 
@@ -321,7 +321,7 @@ final class HostConnectionsIT {
                             script(
                                     "exec 2>/dev/null; setsid sleep 77 >/dev/null & echo $!; cat"
                                             + " /proc/sys/kernel/random/boot_id"),
-                            RemoteShell.MOST);
+                            RemoteShell.MAX_OUTPUT_BYTES);
             String[] words = said.outText().strip().split("\n", -1);
             String living = "kill -0 " + words[0] + " && echo yes";
 
@@ -397,13 +397,13 @@ final class HostConnectionsIT {
                         target,
                         "640",
                         Optional.empty());
-        host.run(script("mkdir -p \"$1\"", Upload.EARLY));
-        host.upload(upload.early());
+        host.run(script("mkdir -p \"$1\"", Upload.PREFETCH_DIRECTORY));
+        host.upload(upload.prefetch());
         Files.delete(file); // it cannot be sent a second time
         host.upload(upload);
         assertThat(host.run(script("sha256sum <\"$1\"; stat -c %a \"$1\"", target)).out())
                 .isEqualTo(sum + "  -\n640\n");
-        host.run(script("rm -r \"$@\"", Upload.EARLY, target));
+        host.run(script("rm -r \"$@\"", Upload.PREFETCH_DIRECTORY, target));
     }
 
     @Test
@@ -744,7 +744,7 @@ final class HostConnectionsIT {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of("-F", plain.folder().sshConfig().toString()),
+                        List.of("-F", plain.directory().sshConfig().toString()),
                         Optional.empty());
         List<SshTarget> both = List.of(target(plain, "ops", Optional.empty()), again);
         try (HostConnections names = HostConnections.open(both, KeyPassphraseSource.NONE)) {
@@ -797,7 +797,7 @@ final class HostConnectionsIT {
         String few = "/etc/ssh/sshd_config.d/00-few.conf";
         host.exec("echo 'MaxSessions 1' > " + few + "; systemctl restart ssh");
         try {
-            host.sshReady(Duration.ofSeconds(20));
+            host.awaitSsh(Duration.ofSeconds(20));
             links.lock("chatty", "a test");
             HostAccess root = links.to("chatty", ROOT);
             root.upload(upload("few\n", "/srv/few"));
@@ -806,7 +806,7 @@ final class HostConnectionsIT {
                     .isEqualTo("ops\n");
         } finally {
             host.exec("rm " + few + " /srv/few; systemctl restart ssh");
-            host.sshReady(Duration.ofSeconds(20));
+            host.awaitSsh(Duration.ofSeconds(20));
         }
     }
 }

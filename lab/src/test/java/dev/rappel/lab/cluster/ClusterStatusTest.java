@@ -71,8 +71,8 @@ final class ClusterStatusTest {
         LabMemberStatus.Answer early = MemberProbe.answer(VERSION_34, STATUS_34).orElseThrow();
         assertThat(of(leader).settled()).isTrue();
         assertThat(of(leader, early).settled()).isFalse();
-        assertThat(of(leader, early).whole()).isTrue();
-        assertThat(of(early).whole()).isFalse();
+        assertThat(of(leader, early).isHealthy()).isTrue();
+        assertThat(of(early).isHealthy()).isFalse();
     }
 
     @Test

@@ -96,7 +96,7 @@ final class LabClusterIT {
         LabCluster second = three("3.6", TlsMode.mutual(KeyFormat.PKCS8));
         assertThat(second.token()).isNotEqualTo(first.token());
         assertThat(second.etcdctl("get", "old").out()).isEmpty();
-        assertThat(second.status().whole()).isTrue();
+        assertThat(second.status().isHealthy()).isTrue();
     }
 
     @Test
@@ -105,7 +105,7 @@ final class LabClusterIT {
         LabCluster again = LabCluster.open(lab.folder(), lab.hosts(4)).orElseThrow();
         assertThat(again.members()).isEqualTo(cluster.members());
         assertThat(again.spec()).isEqualTo(cluster.spec());
-        assertThat(again.status().whole()).isTrue();
+        assertThat(again.status().isHealthy()).isTrue();
         assertThat(again.vars().getFirst().vars())
                 .containsEntry("etcd_version", "3.7.1")
                 .containsEntry("etcd_client_url", "https://" + lab.host(0).address() + ":2379");
@@ -143,7 +143,7 @@ final class LabClusterIT {
                         release);
         ClusterStatus status = cluster.status();
         assertThat(cluster.members()).hasSize(4);
-        assertThat(status.whole()).isTrue();
+        assertThat(status.isHealthy()).isTrue();
         assertThat(status.members())
                 .filteredOn(member -> member.answer().orElseThrow().learner())
                 .extracting(member -> member.member().name())
@@ -160,16 +160,16 @@ final class LabClusterIT {
         faults.inject("n2", EtcdFault.BROKEN_BINARY);
         assertThat(faults.active("n2")).containsExactly(EtcdFault.BROKEN_BINARY);
         assertThat(faults.active("n1")).isEmpty();
-        assertThat(cluster.status().whole()).isTrue();
+        assertThat(cluster.status().isHealthy()).isTrue();
         host.exec("systemctl restart etcd");
         assertThat(host.exec("journalctl -u etcd -o cat").out())
                 .contains("version `GLIBC_2.99' not found (required by /usr/local/bin/etcd)");
-        assertThat(cluster.status().whole()).isFalse();
+        assertThat(cluster.status().isHealthy()).isFalse();
 
         faults.undo("n2", EtcdFault.BROKEN_BINARY, PATIENCE);
         assertThat(faults.active("n2")).isEmpty();
         assertThat(host.exec("sha256sum /usr/local/bin/etcd").out()).isEqualTo(before);
-        assertThat(cluster.status().whole()).isTrue();
+        assertThat(cluster.status().isHealthy()).isTrue();
     }
 
     @Test
@@ -188,7 +188,7 @@ final class LabClusterIT {
         assertThat(cluster.status().members().getLast().unit()).isEqualTo("active");
         faults.undo("n3", EtcdFault.FROZEN, PATIENCE);
         assertThat(faults.active("n3")).isEmpty();
-        assertThat(cluster.status().whole()).isTrue();
+        assertThat(cluster.status().isHealthy()).isTrue();
     }
 
     @Test

@@ -100,7 +100,7 @@ final class MemberConfigFilesTest {
             all.add(LabMember.of("n" + i, "172.30.0." + (i + 1), spec.tls(), false));
         }
         return MemberConfigFiles.of(
-                spec, MemberOptions.of(spec, all.getFirst(), all, "7d8c", MemberOptions.Birth.NEW));
+                spec, MemberOptions.of(spec, all.getFirst(), all, "7d8c", MemberOptions.InitialClusterState.NEW));
     }
 
     private static String shown(List<InstalledFile> files, String name) throws IOException {

@@ -5,7 +5,7 @@ import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** Hosts that the tests of one class share, and the releases they run. */
 final class TestLab {
     private final DockerCli docker;
-    private final CacheFolder cache = CacheFolder.ofThisUser();
+    private final CacheDirectory cache = CacheDirectory.ofThisUser();
     private final String name;
     private final LabHosts hosts;
     private final ReleaseStore store = ReleaseStore.ofThisUser();
@@ -45,16 +45,16 @@ final class TestLab {
     }
 
     Path folder() {
-        return hosts.folder().path();
+        return hosts.directory().path();
     }
 
     /** {@code 3.4} is the newest that can be had here; the others are the ones we pin. */
     Release release(String minor) throws Failure, InterruptedException {
         return switch (minor) {
-            case "3.4" -> store.newest34(ReleaseArch.here(), progress());
-            case "3.5" -> store.get(new EtcdVersion(3, 5, 33), ReleaseArch.here(), progress());
-            case "3.6" -> store.get(new EtcdVersion(3, 6, 14), ReleaseArch.here(), progress());
-            case "3.7" -> store.get(new EtcdVersion(3, 7, 1), ReleaseArch.here(), progress());
+            case "3.4" -> store.newest34(ReleaseArch.current(), progress());
+            case "3.5" -> store.get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), progress());
+            case "3.6" -> store.get(new EtcdVersion(3, 6, 14), ReleaseArch.current(), progress());
+            case "3.7" -> store.get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), progress());
             default -> throw new IllegalArgumentException(minor);
         };
     }

@@ -9,7 +9,7 @@ final class UnitErrorLinesTest {
     @Test
     void the_reason_before_a_page_of_usage_is_what_tells() {
         assertThat(
-                        UnitErrorLines.telling(
+                        UnitErrorLines.extract(
                                 """
                                 Starting etcd.service - etcd...
                                 {"level":"warn","msg":"an older run"}
@@ -35,7 +35,7 @@ final class UnitErrorLinesTest {
     @Test
     void warnings_and_worse_are_picked_from_everyday_lines() {
         assertThat(
-                        UnitErrorLines.telling(
+                        UnitErrorLines.extract(
                                 List.of(
                                         "Starting etcd.service - etcd...",
                                         "{\"level\":\"info\",\"msg\":\"opened\"}",
@@ -53,7 +53,7 @@ final class UnitErrorLinesTest {
                         "{\"level\":\"info\",\"msg\":\"1\"}",
                         "{\"level\":\"info\",\"msg\":\"2\"}",
                         "{\"level\":\"info\",\"msg\":\"3\"}");
-        assertThat(UnitErrorLines.telling(lines, 2)).isEqualTo(lines.subList(2, 4));
+        assertThat(UnitErrorLines.extract(lines, 2)).isEqualTo(lines.subList(2, 4));
     }
 
     @Test
@@ -62,6 +62,6 @@ final class UnitErrorLinesTest {
                 List.of(
                         "Starting etcd.service - etcd...",
                         "etcd.service: Failed to locate executable /usr/bin/etcd");
-        assertThat(UnitErrorLines.telling(lines, 5)).isEqualTo(lines);
+        assertThat(UnitErrorLines.extract(lines, 5)).isEqualTo(lines);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ final class DockerSetupTest {
     }
 
     private void ready(Scripted machine) throws Exception {
-        new DockerSetup(machine, new CacheFolder(folder), ProgressListener.SILENT).run();
+        new DockerSetup(machine, new CacheDirectory(folder), ProgressListener.SILENT).run();
     }
 
     private void refused(Scripted machine, String what, String help) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 final class HostFaultsIT {
     private static final String LAB = "faults-it";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
 
     private static DockerCli docker;
     private static LabHost one;
@@ -89,7 +89,7 @@ final class HostFaultsIT {
 
         // The way an operator does it, too.
         one.ssh("sudo systemctl reboot").run();
-        one.sshReady(Duration.ofSeconds(60));
+        one.awaitSsh(Duration.ofSeconds(60));
     }
 
     @Test
@@ -231,7 +231,7 @@ final class HostFaultsIT {
         return LocalCommand.of(
                         "ssh",
                         "-F",
-                        one.folder().sshConfig().toString(),
+                        one.directory().sshConfig().toString(),
                         "-o",
                         "ConnectTimeout=2",
                         "n1",

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.model.Capability;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
@@ -27,7 +27,7 @@ import org.testcontainers.utility.DockerImageName;
 @LabTest
 @Tag("lab")
 final class HostImageIT {
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
 
     @Test
     void it_boots_for_whoever_starts_it() throws Exception {
@@ -76,7 +76,7 @@ final class HostImageIT {
                         .ok(),
                 "only root can make a small file system");
         try {
-            CacheFolder cache = new CacheFolder(folder);
+            CacheDirectory cache = new CacheDirectory(folder);
             Files.createDirectories(cache.images());
             HostImageBuild build = new HostImageBuild(docker, cache, ProgressListener.SILENT);
 
@@ -90,7 +90,7 @@ final class HostImageIT {
                             });
             // It says there is room enough, and then there is not.
             assumeTrue(
-                    !HostImage.there(docker, "debian:bookworm-slim"),
+                    !HostImage.exists(docker, "debian:bookworm-slim"),
                     "the base need not be made here");
             assertThatThrownBy(() -> build.needing(0).make("rappel-host-it:never"))
                     .isInstanceOfSatisfying(

@@ -2,7 +2,7 @@ package dev.rappel.lab.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 final class HostOptionsIT {
     private static final String LAB = "options-it";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final String PASSWORD = "it's a $ecret\\";
 
     private static DockerCli docker;
@@ -151,7 +151,7 @@ final class HostOptionsIT {
         return LocalCommand.of(
                         "ssh",
                         "-F",
-                        hosts.folder().sshConfig().toString(),
+                        hosts.directory().sshConfig().toString(),
                         "-o",
                         "BatchMode=yes",
                         "-l",

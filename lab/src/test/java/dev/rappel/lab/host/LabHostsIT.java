@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 final class LabHostsIT {
     private static final String LAB = "hosts-it";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
 
     private static DockerCli docker;
 

@@ -22,7 +22,7 @@ final class LoadSpecTest {
         assertThatCode(GOOD::check).doesNotThrowAnyException();
         assertThatCode(SECURE.tls(TLS)::check).doesNotThrowAnyException();
         assertThat(LoadSpec.of(GOOD.endpoints()).prefix()).isNotEqualTo(GOOD.prefix());
-        assertThat(GOOD.perSecond(100).patience(Duration.ofMillis(5)).keepKeys(true).prefix())
+        assertThat(GOOD.perSecond(100).timeout(Duration.ofMillis(5)).keepKeys(true).prefix())
                 .isEqualTo(GOOD.prefix());
     }
 

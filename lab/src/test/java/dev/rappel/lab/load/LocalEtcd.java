@@ -158,7 +158,7 @@ final class LocalEtcd implements AutoCloseable {
                         return status;
                     }
                 } catch (StatusRuntimeException e) {
-                    link.hurry();
+                    link.resetBackoff();
                 }
                 if (Instant.now().isAfter(limit)) {
                     throw new IllegalStateException("no leader within " + START + "\n" + logs());

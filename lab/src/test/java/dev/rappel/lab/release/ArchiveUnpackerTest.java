@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class ArchiveUnpackerTest {
-    private static final String TOP = ID.topFolder();
+    private static final String TOP = ID.topDirectory();
 
     @TempDir Path temp;
 

@@ -36,7 +36,7 @@ final class ArchiveWriterTest {
 
         new ArchiveUnpacker(ArchiveUnpacker.Limits.usual()).unpack(archive, ID, temp);
 
-        assertThat(temp.resolve(ID.topFolder()).resolve("etcd"))
+        assertThat(temp.resolve(ID.topDirectory()).resolve("etcd"))
                 .isExecutable()
                 .hasSameBinaryContentAs(etcd);
     }

@@ -26,7 +26,7 @@ final class HttpDownloadTest {
 
     @BeforeEach
     void start() throws Exception {
-        sound = TestArchive.sound().noise(ID.topFolder() + "/noise", 300_000).bytes();
+        sound = TestArchive.sound().noise(ID.topDirectory() + "/noise", 300_000).bytes();
         server = new TestServer();
         store = new StoreFixture(temp).etcd(server.base());
     }
@@ -80,7 +80,7 @@ final class HttpDownloadTest {
 
     @Test
     void a_truncated_archive_is_refused_even_with_a_checksum_of_its_own() throws Exception {
-        server.release(ID, TestArchive.sound().noise(ID.topFolder() + "/noise", 5000).truncated());
+        server.release(ID, TestArchive.sound().noise(ID.topDirectory() + "/noise", 5000).truncated());
 
         assertThat(store.refused().why()).contains("truncated");
         assertThat(store.files()).isEmpty();
@@ -91,7 +91,7 @@ final class HttpDownloadTest {
         server.release(ID, TestArchive.sound().file("../../evil", 0644, "x").bytes());
         assertThat(store.refused().why()).contains("escapes the archive, `../../evil`");
 
-        String top = ID.topFolder();
+        String top = ID.topDirectory();
         server.release(ID, TestArchive.sound().symbolicLink(top + "/etc", "/etc").bytes());
         assertThat(store.refused().why()).contains("contains a link, `" + top + "/etc`");
 
@@ -216,6 +216,6 @@ final class HttpDownloadTest {
         assertThat(ended[0]).isSameAs(getting);
         assertThat(store.files()).isEmpty();
         assertThat(store.folder.resolve(".work").toFile().list())
-                .containsExactly(ID.topFolder() + ".lock");
+                .containsExactly(ID.topDirectory() + ".lock");
     }
 }

@@ -25,7 +25,7 @@ final class ReleaseIT {
     void this_users_store_has_an_etcd_that_runs() throws Exception {
         Release release =
                 ReleaseStore.ofThisUser()
-                        .get(new EtcdVersion(3, 7, 1), ReleaseArch.here(), ProgressListener.SILENT);
+                        .get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), ProgressListener.SILENT);
 
         assertThat(versionOf(release.etcd())).contains("etcd Version: 3.7.1");
         assertThat(LocalCommand.of(release.etcdctl().toString(), "version").expect().out())
@@ -43,7 +43,7 @@ final class ReleaseIT {
                 withoutDownloads()
                         .obtain(
                                 DebianReleaseSource.VERSION,
-                                ReleaseArch.here(),
+                                ReleaseArch.current(),
                                 ProgressListener.SILENT);
         assumeTrue(release.isPresent(), "apt has no etcd-server 3.4.23 here (Debian 12 has)");
 
@@ -63,17 +63,17 @@ final class ReleaseIT {
     void a_build_from_go_modules_runs_and_has_the_same_bytes_each_time(EtcdVersion version)
             throws Exception {
         Release built =
-                withoutDownloads().get(version, ReleaseArch.here(), ProgressListener.SILENT);
+                withoutDownloads().get(version, ReleaseArch.current(), ProgressListener.SILENT);
 
         assertThat(built.origin().kind()).isEqualTo(ArchiveOrigin.Kind.BUILT);
         assertThat(versionOf(built.etcd())).contains("etcd Version: " + version);
-        Optional<Release> earlier = ReleaseStore.ofThisUser().find(version, ReleaseArch.here());
+        Optional<Release> earlier = ReleaseStore.ofThisUser().find(version, ReleaseArch.current());
         assumeTrue(earlier.map(Release::origin).equals(Optional.of(built.origin())));
         assertThat(built.sha256()).isEqualTo(earlier.orElseThrow().sha256());
     }
 
     private ReleaseStore withoutDownloads() {
-        return new ReleaseStore(temp, Map.of(), StoreFixture.NOWHERE, ReleaseTimeouts.usual());
+        return new ReleaseStore(temp, Map.of(), StoreFixture.NOWHERE, ReleaseTimeouts.defaults());
     }
 
     private static String versionOf(Path etcd) throws Failure, InterruptedException {

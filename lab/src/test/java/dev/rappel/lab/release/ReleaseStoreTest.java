@@ -106,14 +106,14 @@ final class ReleaseStoreTest {
 
         assertThat(version(store.get())).isEqualTo("etcd Version: 3.7.9");
         assertThat(store.folder.resolve(".work").toFile().list())
-                .containsExactly(ID.topFolder() + ".lock");
+                .containsExactly(ID.topDirectory() + ".lock");
     }
 
     @Test
     void another_archive_of_the_same_version_is_not_taken_for_the_first() throws Exception {
         put("v3.7.9", TestArchive.sound().bytes());
         store.get();
-        String top = ID.topFolder();
+        String top = ID.topDirectory();
         EtcdVersion other = new EtcdVersion(3, 9, 9);
         put(
                 "v3.7.9",
@@ -131,7 +131,7 @@ final class ReleaseStoreTest {
         try (TestServer server = new TestServer().release(ID, TestArchive.sound().bytes())) {
             assertThat(store.etcd(server.base()).get().official()).isTrue();
         }
-        put("v3.7.9", TestArchive.sound().file(ID.topFolder() + "/b", 0644, "b").bytes());
+        put("v3.7.9", TestArchive.sound().file(ID.topDirectory() + "/b", 0644, "b").bytes());
 
         assertThat(store.get().origin().kind()).isEqualTo(ArchiveOrigin.Kind.BY_HAND);
     }
@@ -152,7 +152,7 @@ final class ReleaseStoreTest {
 
     @Test
     void one_gets_it_and_the_others_wait() throws Exception {
-        byte[] archive = TestArchive.sound().noise(ID.topFolder() + "/noise", 100_000).bytes();
+        byte[] archive = TestArchive.sound().noise(ID.topDirectory() + "/noise", 100_000).bytes();
         try (TestServer server = new TestServer().release(ID, archive)) {
             Parallel.Piece<Release> get = store.etcd(server.base())::get;
 
@@ -181,7 +181,7 @@ final class ReleaseStoreTest {
             other.destroyForcibly().waitFor();
             store.waits(StoreFixture.PATIENT).get();
             assertThat(store.folder.resolve(".work").toFile().list())
-                    .containsExactly(ID.topFolder() + ".lock");
+                    .containsExactly(ID.topDirectory() + ".lock");
         } finally {
             other.destroyForcibly();
         }
@@ -207,10 +207,10 @@ final class ReleaseStoreTest {
 
         public static void main(String[] args) throws Exception {
             Path work = Path.of(args[0]);
-            Path lock = work.resolve(ID.topFolder() + ".lock");
+            Path lock = work.resolve(ID.topDirectory() + ".lock");
             ProgressListener.Step silent = ProgressListener.SILENT.start("");
             try (ReleaseLock _ = ReleaseLock.take(lock, ID, Duration.ofMinutes(1), silent)) {
-                Files.writeString(WorkFolder.make(work, ID).fresh().resolve("half-made"), "x");
+                Files.writeString(WorkDirectory.make(work, ID).fresh().resolve("half-made"), "x");
                 System.out.println("locked");
                 System.in.read();
             }
@@ -224,7 +224,7 @@ final class ReleaseStoreTest {
                 LocalCommand.of(
                         "mount", "-t", "tmpfs", "-o", "size=256k", "none", store.folder + "");
         assumeTrue(mount.run().ok(), "only root may mount a small file system");
-        String top = ID.topFolder();
+        String top = ID.topDirectory();
         try (TestServer server =
                 new TestServer()
                         .release(ID, TestArchive.sound().noise(top + "/noise", 500_000).bytes())) {

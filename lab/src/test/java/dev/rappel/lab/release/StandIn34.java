@@ -33,14 +33,14 @@ public final class StandIn34 {
      */
     public static Release release(Path folder, ProgressListener progress) throws Exception {
         ReleaseStore store = ReleaseStore.ofThisUser();
-        Release newest = store.newest34(ReleaseArch.here(), progress);
+        Release newest = store.newest34(ReleaseArch.current(), progress);
         return newest.version().equals(ReleaseStore.LAST_34) ? newest : made(newest, folder);
     }
 
     private static Release made(Release debian, Path folder) throws Exception {
         ReleaseId id = new ReleaseId(ReleaseStore.LAST_34, debian.arch());
         Path place =
-                Files.createDirectories(folder.resolve("releases").resolve(id.versionFolder()));
+                Files.createDirectories(folder.resolve("releases").resolve(id.versionDirectory()));
         Path etcd = Files.write(place.resolve("etcd"), renamed(Files.readAllBytes(debian.etcd())));
         Path archive = place.resolve(id.archiveName());
         Map<String, Path> programs = Map.of("etcd", etcd, "etcdctl", debian.etcdctl());
@@ -52,7 +52,7 @@ public final class StandIn34 {
                         folder.resolve("releases"),
                         Map.of(),
                         StoreFixture.NOWHERE,
-                        ReleaseTimeouts.usual());
+                        ReleaseTimeouts.defaults());
         return store.find(id.version(), id.arch()).orElseThrow();
     }
 

@@ -29,11 +29,11 @@ final class TestArchive {
 
     /** A small archive in etcd's layout. */
     static TestArchive sound(ReleaseId id) {
-        TestArchive archive = new TestArchive().folder(id.topFolder() + "/");
+        TestArchive archive = new TestArchive().folder(id.topDirectory() + "/");
         for (String program : List.of("etcd", "etcdctl", "etcdutl")) {
-            archive.program(id.topFolder() + "/" + program, id.version());
+            archive.program(id.topDirectory() + "/" + program, id.version());
         }
-        return archive.file(id.topFolder() + "/README.md", 0644, "a".repeat(200));
+        return archive.file(id.topDirectory() + "/README.md", 0644, "a".repeat(200));
     }
 
     static TestArchive sound() {

@@ -111,7 +111,7 @@ final class TestServer implements AutoCloseable {
 
     /** A release in the layout of etcd's downloads. */
     TestServer release(ReleaseId id, byte[] archive) {
-        String folder = "/" + id.versionFolder() + "/";
+        String folder = "/" + id.versionDirectory() + "/";
         page(folder + ReleaseId.SUMS, TestArchive.digests(id, archive));
         return page(folder + id.archiveName(), archive);
     }

@@ -36,7 +36,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     public record Group(boolean root, Optional<Long> gid, String members, Optional<String> first) {}
 
     /** The effect of an act that leaves the group in existence. */
-    record GroupMade(String name) implements Effect {}
+    record GroupCreated(String name) implements Effect {}
 
     public static final ModuleSpec<GroupArguments> SPEC =
             ModuleSpec.of(
@@ -57,7 +57,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
                             new DeclaredOutput("name", ValueType.Simple.TEXT, "The group's name."),
                             new DeclaredOutput(
                                     "gid",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The GID; -1 if the group does not exist."));
 
     @Override
@@ -87,7 +87,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     }
 
     private static Group read(ScriptResult reply) throws Failure {
-        Map<String, String> output = ScriptFactory.answer(reply, "cannot list the host's groups");
+        Map<String, String> output = ScriptFactory.parseOutput(reply, "cannot list the host's groups");
         String[] fields = output.getOrDefault("group", ":::").split(":", 4);
         return new Group(
                 output.getOrDefault("me", "").equals("0"),
@@ -157,7 +157,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
         String name = call.args().name();
         Act act =
                 Act.quiet(kind, "group " + name, what, step)
-                        .having(kind == Act.Kind.REMOVE ? List.of() : List.of(new GroupMade(name)));
+                        .having(kind == Act.Kind.REMOVE ? List.of() : List.of(new GroupCreated(name)));
         return new Change.Some<>(
                 List.of(act),
                 then,
@@ -192,7 +192,7 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     }
 
     @Override
-    public Value.Fields result(Group state, ModuleCall<GroupArguments> call) {
+    public Value.MapValue result(Group state, ModuleCall<GroupArguments> call) {
         return new ResultBuilder()
                 .put("name", call.args().name())
                 .put("gid", state.gid().orElse(-1L))

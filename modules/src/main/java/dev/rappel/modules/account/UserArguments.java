@@ -70,7 +70,7 @@ public record UserArguments(
         group.ifPresent(one -> GroupArguments.checkName("group", one));
         groups = groups.map(CommaSeparated::split);
         groups.ifPresent(all -> all.forEach(one -> GroupArguments.checkName("groups", one)));
-        home.map(UserArguments::folder)
+        home.map(UserArguments::stripTrailingSlashes)
                 .filter(path -> !path.equals("/"))
                 .ifPresent(path -> checkPath("home", path));
         shell.ifPresent(path -> checkPath("shell", path));
@@ -87,7 +87,7 @@ public record UserArguments(
     }
 
     /** Strips trailing slashes from a path. */
-    static String folder(String path) {
+    static String stripTrailingSlashes(String path) {
         return path.replaceFirst("(?<=.)/+$", "");
     }
 

@@ -85,11 +85,11 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                             new DeclaredOutput("name", ValueType.Simple.TEXT, "The user's name."),
                             new DeclaredOutput(
                                     "uid",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The UID; -1 if the user does not exist."),
                             new DeclaredOutput(
                                     "group",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The GID of the primary group; -1 if the user does not exist."),
                             new DeclaredOutput(
                                     "home", ValueType.Simple.TEXT, "The user's home directory."),
@@ -135,7 +135,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     }
 
     private static User read(ScriptResult reply) throws Failure {
-        Map<String, String> output = ScriptFactory.answer(reply, "cannot list the host's users");
+        Map<String, String> output = ScriptFactory.parseOutput(reply, "cannot list the host's users");
         String[] entry = output.getOrDefault("passwd", "").split(":", 7);
         return new User(
                 output.getOrDefault("me", "").equals("0"),
@@ -170,8 +170,8 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     public User predict(User observed, ModuleCall<UserArguments> call, List<Act> earlier) {
         Set<String> created =
                 earlier.stream()
-                        .flatMap(act -> act.effects(GroupModule.GroupMade.class))
-                        .map(GroupModule.GroupMade::name)
+                        .flatMap(act -> act.effects(GroupModule.GroupCreated.class))
+                        .map(GroupModule.GroupCreated::name)
                         .collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(observed.missing());
         missing.removeAll(created);
@@ -324,7 +324,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     private static String home(User state, UserArguments args) {
         return args.home()
                 .or(() -> state.entry().map(Entry::home))
-                .map(UserArguments::folder)
+                .map(UserArguments::stripTrailingSlashes)
                 .orElse("/home/" + args.name());
     }
 
@@ -394,7 +394,7 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     }
 
     @Override
-    public Value.Fields result(User state, ModuleCall<UserArguments> call) {
+    public Value.MapValue result(User state, ModuleCall<UserArguments> call) {
         String home = state.entry().map(Entry::home).orElse("");
         SshKeyGenerationArguments key = call.args().sshKey();
         return new ResultBuilder()

@@ -28,13 +28,13 @@ public record CommandArguments(
 
     public CommandArguments {
         cmd.ifPresent(c -> CommandLineSplitter.split("cmd", c));
-        if (argv.filter(words -> words.isEmpty() || words.getFirst().isEmpty()).isPresent()) {
+        if (argv.filter(commandLine -> commandLine.isEmpty() || commandLine.getFirst().isEmpty()).isPresent()) {
             throw new IllegalArgumentException("`argv` must start with a command");
         }
     }
 
     @Override
-    public List<String> words() {
+    public List<String> commandLine() {
         return argv.orElseGet(() -> CommandLineSplitter.split("cmd", cmd.orElse("")));
     }
 
@@ -45,7 +45,7 @@ public record CommandArguments(
 
     @Override
     public String text() {
-        return words().stream().map(CommandArguments::quoted).collect(Collectors.joining(" "));
+        return commandLine().stream().map(CommandArguments::quoted).collect(Collectors.joining(" "));
     }
 
     private static String quoted(String word) {

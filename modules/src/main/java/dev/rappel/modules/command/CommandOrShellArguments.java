@@ -5,7 +5,7 @@ import java.util.List;
 /** The arguments of a module that runs a user-supplied command. */
 interface CommandOrShellArguments {
     /** The executable and its arguments. */
-    List<String> words();
+    List<String> commandLine();
 
     /** The name of the module argument that holds the command. */
     String source();

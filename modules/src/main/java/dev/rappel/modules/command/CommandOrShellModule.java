@@ -61,13 +61,13 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
             return observed;
         }
         Need need = observed.need();
-        if (need instanceof Need.NoFolder(String folder)
-                && PlannedPathCheck.made(folder, earlier).orElse(false)) {
+        if (need instanceof Need.MissingDirectory(String folder)
+                && PlannedPathCheck.willExist(folder, earlier).orElse(false)) {
             need = new Need.Yes();
         }
         if (args.creates().isPresent()) {
             Optional<Boolean> made =
-                    PlannedPathCheck.made(path(args, args.creates().get()), earlier);
+                    PlannedPathCheck.willExist(path(args, args.creates().get()), earlier);
             if (made.isPresent()) {
                 need = made.get() ? new Need.No("the `creates` path exists") : new Need.Yes();
             }
@@ -79,7 +79,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
                             .filter(act -> act.effects(PossibleRemoval.class).findAny().isEmpty())
                             .toList();
             Optional<Boolean> made =
-                    PlannedPathCheck.made(path(args, args.removes().get()), certain);
+                    PlannedPathCheck.willExist(path(args, args.removes().get()), certain);
             if (made.isPresent()) {
                 need =
                         made.get()
@@ -126,7 +126,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         }
         return switch (state.need()) {
             case Need.No _ -> new Change.None<>();
-            case Need.NoFolder(String folder) ->
+            case Need.MissingDirectory(String folder) ->
                     new Change.Blocked<>(
                             "the working directory " + folder + " does not exist",
                             "create it first, or correct `chdir`",
@@ -190,7 +190,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         if (args.removes().isPresent() && !call.secret().contains("removes")) {
             return path(args, args.removes().get());
         }
-        return isSecret(call) ? "a command" : call.args().words().getFirst();
+        return isSecret(call) ? "a command" : call.args().commandLine().getFirst();
     }
 
     private static String path(CommandOptions args, String written) {
@@ -211,7 +211,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<A> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act)
             throws Failure, InterruptedException {
         Ran ran =
                 call.args().options().disruptsHost()
@@ -278,7 +278,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
     }
 
     @Override
-    public Value.Fields result(CommandState state, ModuleCall<A> call) {
+    public Value.MapValue result(CommandState state, ModuleCall<A> call) {
         return CommandResultFormat.full(state.ran().orElse(new Ran(0, "", "", "", 0)));
     }
 

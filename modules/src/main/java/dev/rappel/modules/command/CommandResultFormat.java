@@ -22,19 +22,19 @@ final class CommandResultFormat {
         return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
     }
 
-    static Value.Fields write(Ran ran) {
+    static Value.MapValue write(Ran ran) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put("rc", new Value.Whole(ran.status()));
+        fields.put("rc", new Value.Int(ran.status()));
         fields.put("stdout", new Value.Text(ran.out()));
         fields.put("stderr", new Value.Text(ran.err()));
         fields.put("start", new Value.Text(ran.start()));
         fields.put("seconds", new Value.Decimal(ran.seconds()));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
-    static Ran read(Value.Fields given) {
+    static Ran read(Value.MapValue given) {
         return new Ran(
-                given.fields().get("rc") instanceof Value.Whole(long status, var _)
+                given.fields().get("rc") instanceof Value.Int(long status, var _)
                         ? (int) status
                         : 0,
                 text(given, "stdout"),
@@ -45,22 +45,22 @@ final class CommandResultFormat {
                         : 0);
     }
 
-    private static String text(Value.Fields given, String name) {
+    private static String text(Value.MapValue given, String name) {
         Value value = given.fields().get(name);
         Value open = value instanceof Value.Secret hidden ? hidden.reveal() : value;
         return open instanceof Value.Scalar scalar ? scalar.written() : "";
     }
 
     /** The value of the task's {@code register}. */
-    static Value.Fields full(Ran ran) {
+    static Value.MapValue full(Ran ran) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>(write(ran).fields());
         fields.put("stdout_lines", lines(ran.out()));
         fields.put("stderr_lines", lines(ran.err()));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
     private static Value lines(String text) {
-        return new Value.Items(text.lines().<Value>map(Value.Text::new).toList());
+        return new Value.ListValue(text.lines().<Value>map(Value.Text::new).toList());
     }
 
     /** Describes how a command exited, for example {@code make exited with status 2}. */

@@ -95,7 +95,7 @@ final class CommandScript {
         parameters.add(call.text("chdir", args.chdir().orElse("")));
         parameters.add(new Value.Text(args.stdin().isPresent() ? "1" : "0"));
         parameters.add(call.text("stdin", args.stdin().orElse("")));
-        call.args().words().forEach(w -> parameters.add(call.text(call.args().source(), w)));
+        call.args().commandLine().forEach(w -> parameters.add(call.text(call.args().source(), w)));
         return new Script(
                 HostLocale.script(args.environment().keySet()) + RUN,
                 parameters,
@@ -112,7 +112,7 @@ final class CommandScript {
         String word = reply.ok() ? reply.out().strip() : "";
         return switch (word) {
             case "needed" -> new CommandState.Need.Yes();
-            case "folder" -> new CommandState.Need.NoFolder(args.chdir().orElse(""));
+            case "folder" -> new CommandState.Need.MissingDirectory(args.chdir().orElse(""));
             case "creates" -> new CommandState.Need.No("the `creates` path exists");
             case "removes" -> new CommandState.Need.No("the `removes` path does not exist");
             case "unless" -> new CommandState.Need.No("`unless` exits with status 0");

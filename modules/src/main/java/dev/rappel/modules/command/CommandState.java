@@ -18,7 +18,7 @@ record CommandState(Need need, Optional<Ran> ran) {
         record No(String why) implements Need {}
 
         /** The working directory does not exist. */
-        record NoFolder(String folder) implements Need {}
+        record MissingDirectory(String folder) implements Need {}
     }
 
     /**

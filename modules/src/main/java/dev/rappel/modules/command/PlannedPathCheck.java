@@ -12,7 +12,7 @@ final class PlannedPathCheck {
      * Returns whether the path will exist, or empty if no act affects it. Globs are not expanded,
      * because their future matches are unknown.
      */
-    static Optional<Boolean> made(String path, List<Act> earlier) {
+    static Optional<Boolean> willExist(String path, List<Act> earlier) {
         Optional<Boolean> made = Optional.empty();
         for (Act act : earlier) {
             switch (act.kind()) {

@@ -32,7 +32,7 @@ public record ShellArguments(
     }
 
     @Override
-    public List<String> words() {
+    public List<String> commandLine() {
         return List.of(executable, "-c", cmd);
     }
 

@@ -63,7 +63,7 @@ public final class AssertModule implements ReadOnlyModule<AssertArguments, Asser
     }
 
     @Override
-    public Value.Fields result(Verdicts state, ModuleCall<AssertArguments> call) {
+    public Value.MapValue result(Verdicts state, ModuleCall<AssertArguments> call) {
         String message = call.args().successMsg().orElse("all conditions are true");
         return new ResultBuilder().put("msg", call.text("success_msg", message)).fields();
     }

@@ -39,7 +39,7 @@ public final class DebugModule implements ReadOnlyModule<DebugArguments, DebugMo
     }
 
     @Override
-    public Value.Fields result(Showing state, ModuleCall<DebugArguments> call) {
+    public Value.MapValue result(Showing state, ModuleCall<DebugArguments> call) {
         return new ResultBuilder().put("msg", state.value()).fields();
     }
 }

@@ -9,9 +9,9 @@ import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 
 /** Always fails, which lets a playbook abort with its own message. */
-public final class FailModule implements ReadOnlyModule<FailArguments, FailModule.Said> {
+public final class FailModule implements ReadOnlyModule<FailArguments, FailModule.FailureMessage> {
     /** The failure message from the playbook. */
-    public record Said(String text) {}
+    public record FailureMessage(String text) {}
 
     @Override
     public ModuleSpec<FailArguments> spec() {
@@ -19,12 +19,12 @@ public final class FailModule implements ReadOnlyModule<FailArguments, FailModul
     }
 
     @Override
-    public ObservationMethod<Said> observe(ModuleCall<FailArguments> call) {
-        return new ObservationMethod.Known<>(new Said(call.args().msg()));
+    public ObservationMethod<FailureMessage> observe(ModuleCall<FailArguments> call) {
+        return new ObservationMethod.Known<>(new FailureMessage(call.args().msg()));
     }
 
     @Override
-    public Change<Said> diff(Said state, ModuleCall<FailArguments> call) {
+    public Change<FailureMessage> diff(FailureMessage state, ModuleCall<FailArguments> call) {
         return new Change.Blocked<>(
                 state.text(),
                 "this message comes from the playbook: see its `fail` task",
@@ -32,7 +32,7 @@ public final class FailModule implements ReadOnlyModule<FailArguments, FailModul
     }
 
     @Override
-    public Value.Fields result(Said state, ModuleCall<FailArguments> call) {
+    public Value.MapValue result(FailureMessage state, ModuleCall<FailArguments> call) {
         return new ResultBuilder().put("msg", call.text("msg", state.text())).fields();
     }
 }

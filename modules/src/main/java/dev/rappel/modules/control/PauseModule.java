@@ -21,7 +21,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** The result of the pause; empty until it has happened in this run. */
-    public record Waited(Optional<Value.Fields> outcome) {}
+    public record Waited(Optional<Value.MapValue> outcome) {}
 
     @Override
     public ModuleSpec<PauseArguments> spec() {
@@ -54,7 +54,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<PauseArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<PauseArguments> call, Act act)
             throws Failure, InterruptedException {
         PauseArguments args = call.args();
         Countdown time = Countdown.stopwatch();
@@ -96,12 +96,12 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
         }
     }
 
-    private static Value.Fields outcome(String typed, Duration took) {
+    private static Value.MapValue outcome(String typed, Duration took) {
         return new ResultBuilder().put("user_input", typed).seconds("seconds", took).fields();
     }
 
     @Override
-    public Value.Fields result(Waited state, ModuleCall<PauseArguments> call) {
+    public Value.MapValue result(Waited state, ModuleCall<PauseArguments> call) {
         return state.outcome().orElseGet(() -> outcome("", Duration.ZERO));
     }
 }

@@ -13,7 +13,7 @@ import java.util.SequencedMap;
 public final class SetFactModule
         implements ReadOnlyModule<SetFactArguments, SetFactModule.Variables> {
     /** The variables and their values. Secret values remain marked as secret. */
-    public record Variables(Value.Fields values) {}
+    public record Variables(Value.MapValue values) {}
 
     @Override
     public ModuleSpec<SetFactArguments> spec() {
@@ -24,7 +24,7 @@ public final class SetFactModule
     public ObservationMethod<Variables> observe(ModuleCall<SetFactArguments> call) {
         SequencedMap<String, Value> values = new LinkedHashMap<>();
         call.args().facts().forEach((name, value) -> values.put(name, kept(call, name, value)));
-        return new ObservationMethod.Known<>(new Variables(new Value.Fields(values)));
+        return new ObservationMethod.Known<>(new Variables(new Value.MapValue(values)));
     }
 
     private static Value kept(ModuleCall<SetFactArguments> call, String name, Value value) {
@@ -37,12 +37,12 @@ public final class SetFactModule
     }
 
     @Override
-    public Value.Fields variables(Variables state, ModuleCall<SetFactArguments> call) {
+    public Value.MapValue variables(Variables state, ModuleCall<SetFactArguments> call) {
         return state.values();
     }
 
     @Override
-    public Value.Fields result(Variables state, ModuleCall<SetFactArguments> call) {
+    public Value.MapValue result(Variables state, ModuleCall<SetFactArguments> call) {
         return ModuleCall.nothing();
     }
 }

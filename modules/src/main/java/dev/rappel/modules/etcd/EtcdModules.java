@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd;
 
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
-import dev.rappel.engine.module.UserCacheFolder;
+import dev.rappel.engine.module.UserCacheDirectory;
 import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.certificates.CertificateFilesModule;
 import dev.rappel.modules.etcd.certificates.ExpiredCaRestartModule;
@@ -40,7 +40,7 @@ import java.util.List;
 public final class EtcdModules implements ModuleSource {
     private final MemberModules host = new MemberModules();
     private final SnapshotReader snapshots =
-            new SnapshotReader(UserCacheFolder.ofThisUser().resolve("snapshots"));
+            new SnapshotReader(UserCacheDirectory.ofThisUser().resolve("snapshots"));
 
     @Override
     public String name() {

@@ -47,7 +47,7 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
      * that the first step started from.
      */
     private static Optional<RollbackRecipe> toFirstVersion(Value firstStep) {
-        if (!(firstStep instanceof Value.Fields step)) {
+        if (!(firstStep instanceof Value.MapValue step)) {
             return Optional.empty();
         }
         return Optional.ofNullable(step.fields().get("from"))

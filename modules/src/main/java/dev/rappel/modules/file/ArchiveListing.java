@@ -64,7 +64,7 @@ record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
     static ArchiveListing here(UnarchiveArguments args, FileContent.Local archive)
             throws Failure, InterruptedException {
         List<String> key = new ArrayList<>(List.of(archive.sha256()));
-        key.addAll(args.choice());
+        key.addAll(args.selectionArguments());
         CACHE_LOCK.lockInterruptibly();
         try {
             ArchiveListing known = CACHE.get(key);

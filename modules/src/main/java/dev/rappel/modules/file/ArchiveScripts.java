@@ -48,7 +48,7 @@ final class ArchiveScripts {
      * size, mtime and name; for links also the target's type, the target and the name. Uses stat
      * where possible, because find is slow with many arguments.
      */
-    static final String LOOK =
+    static final String INSPECT =
             """
             name_of() { entry=$(getent "$1" -- "$2" || getent "$1" "$3" || echo "$3"); echo "${entry%%:*}"; }
             echo "creator $(name_of passwd "$(id -u)" "$(id -u)"):$(name_of group "$(id -g)" "$(id -g)")"
@@ -80,8 +80,8 @@ final class ArchiveScripts {
      * Backs up the entries to be overwritten. $1 directory, $2 backup name, then names of files and
      * links in it.
      */
-    static final String KEEP =
-            BackupScripts.FOLDER
+    static final String BACK_UP =
+            BackupScripts.FUNCTIONS
                     + """
                     folder=$1
                     away "$2"
@@ -116,7 +116,7 @@ final class ArchiveScripts {
      * Sets ownership and mode. $1 directory, $2 owner in chown's format or empty, $3 file mode or
      * empty, $4 directory mode, then names in the directory.
      */
-    static final String RIGHTS =
+    static final String SET_PERMISSIONS =
             """
             cd -- "$1" || exit
             owner=$2 mode=$3 folders=$4
@@ -133,8 +133,8 @@ final class ArchiveScripts {
      * Rolls back an extraction. $1 directory, $2 backup name, then the newly created names,
      * children before parents. A directory that is not empty is kept.
      */
-    static final String BACK =
-            BackupScripts.FOLDER
+    static final String ROLL_BACK =
+            BackupScripts.FUNCTIONS
                     + """
                     folder=$1
                     search "$2"

@@ -25,7 +25,7 @@ final class BackupScripts {
      * task's user can write to. In a shared directory such as /tmp a backup is harmless and stays
      * next to the original.
      */
-    static final String FOLDER =
+    static final String FUNCTIONS =
             """
             store=/var/lib/rappel/backup
             nl='
@@ -82,8 +82,8 @@ final class BackupScripts {
      * space. Only root can hard-link another user's file or copy it with its ownership, so in that
      * case the original is moved to the backup and the copy replaces it.
      */
-    static final String KEEP =
-            FOLDER
+    static final String BACK_UP =
+            FUNCTIONS
                     + """
                     if [ ! -f "$1" ] || [ -L "$1" ]; then exit 0; fi
                     away "$2"
@@ -107,7 +107,7 @@ final class BackupScripts {
      * what it finds at {@code kept}.
      */
     static final String ASIDE =
-            FOLDER
+            FUNCTIONS
                     + """
                     away "$2"
                     """
@@ -130,7 +130,7 @@ final class BackupScripts {
      * such as a directory that a service recreated, is moved next to the backup.
      */
     static final String ASIDE_BACK =
-            FOLDER
+            FUNCTIONS
                     + """
                     search "$2"
                     if [ -e "$1" ] || [ -L "$1" ]; then
@@ -166,8 +166,8 @@ final class BackupScripts {
      * Restores a regular file. $3 its previous SHA-256, $4 mode and $5 uid:gid; $6 the SHA-256 of
      * the written content.
      */
-    static final String PLAIN_BACK =
-            FOLDER
+    static final String RESTORE_FILE =
+            FUNCTIONS
                     + HASH_FUNCTIONS
                     + """
                     owned() { [ "$(stat -c %u:%g -- "$1")" = "$2" ]; }
@@ -187,8 +187,8 @@ final class BackupScripts {
                     """;
 
     /** Removes a newly created file. $3 the SHA-256 of the written content. */
-    static final String FILE_GONE =
-            FOLDER
+    static final String REMOVE_FILE =
+            FUNCTIONS
                     + HASH_FUNCTIONS
                     + """
                     search "$2"
@@ -200,7 +200,7 @@ final class BackupScripts {
      * target.
      */
     static final String LINK_FOR_FILE =
-            FOLDER
+            FUNCTIONS
                     + HASH_FUNCTIONS
                     + """
                     search "$2"
@@ -216,7 +216,7 @@ final class BackupScripts {
      * files, $2 the one for removed files.
      */
     static final String FORGET =
-            FOLDER
+            FUNCTIONS
                     + """
                     rm -rf -- "$1" "$1".[0-9]* "$2" "$2".[0-9]* "$2.new"
                     search "$1" || exit 0

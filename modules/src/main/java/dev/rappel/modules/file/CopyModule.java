@@ -21,9 +21,9 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
     }
 
     @Override
-    PathQuery question(ModuleCall<CopyArguments> call) {
+    PathQuery query(ModuleCall<CopyArguments> call) {
         return source(call).isEmpty()
-                ? placement(call, Optional.empty()).question()
+                ? placement(call, Optional.empty()).query()
                 : new PathQuery(
                         call.args().at().path(),
                         false,
@@ -45,7 +45,7 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
                         Optional.of(PathQuery.Wanted.anything(0)),
                         FileOwnership.ANY,
                         false);
-        PathQuery here = question(call);
+        PathQuery here = query(call);
         return new ObservationMethod.Direct<>(host ->
                 here.read(host.run(here.script())).from(there.read(host.run(there.script()))));
     }
@@ -65,7 +65,7 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
         Optional<PathState> other =
                 state.source()
                         .filter(source -> source.place().isPresent())
-                        .filter(source -> !(source.at() instanceof PathEntry.Plain));
+                        .filter(source -> !(source.at() instanceof PathEntry.RegularFile));
         return other.isPresent()
                 ? new Change.Blocked<>(
                         "%s is %s".formatted(call.args().hostSrc().get(), other.get().at().noun()),
@@ -87,7 +87,7 @@ public final class CopyModule extends FilePlacementModule<CopyArguments> {
             String sha256 =
                     there.filter(state -> state.place().isPresent())
                             .flatMap(state ->
-                                    state.at() instanceof PathEntry.Plain plain
+                                    state.at() instanceof PathEntry.RegularFile plain
                                             ? plain.sha256()
                                             : Optional.empty())
                             .orElse("");

@@ -144,7 +144,7 @@ final class DownloadScripts {
         parameters.add(new Value.Secret(new Value.Text(curl(args, args.url()))));
         parameters.add(new Value.Secret(new Value.Text(wget(args, args.url()))));
         parameters.add(call.text("url", args.url()));
-        parameters.add(new Value.Text(target.unproven().text()));
+        parameters.add(new Value.Text(target.stagingPath().text()));
         parameters.add(new Value.Text(target.text()));
         parameters.add(new Value.Text(PathChangeSteps.octal(rights)));
         parameters.add(new Value.Text(ids.orElse("")));

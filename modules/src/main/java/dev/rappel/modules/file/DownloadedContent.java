@@ -30,7 +30,7 @@ record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implem
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return "from " + (call.secret().contains("url") ? "a secret URL" : call.args().url());
     }
 

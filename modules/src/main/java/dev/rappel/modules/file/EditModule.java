@@ -10,7 +10,7 @@ import java.util.Optional;
 /** The common base of {@code lineinfile} and {@code blockinfile}, which edit the text of a file. */
 abstract class EditModule<A extends Record & TextEditArguments> extends FilePlacementModule<A> {
     @Override
-    PathQuery question(ModuleCall<A> call) {
+    PathQuery query(ModuleCall<A> call) {
         EditedFileArguments file = call.args().file();
         return new PathQuery(
                 file.place(),
@@ -23,9 +23,9 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
     /** The current text of the file; empty if it cannot be edited. */
     private static Optional<String> text(PathState state) {
         return switch (state.at()) {
-            case PathEntry.Plain plain -> plain.text();
+            case PathEntry.RegularFile plain -> plain.text();
             case PathEntry.Absent _ -> Optional.of("");
-            case PathEntry.Folder _, PathEntry.Link _, PathEntry.Other _ -> Optional.empty();
+            case PathEntry.Directory _, PathEntry.Link _, PathEntry.Other _ -> Optional.empty();
         };
     }
 
@@ -44,7 +44,7 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
         TextEditArguments edit = call.args();
         String path = edit.file().path();
         if (state.place().isEmpty()) {
-            return FileOwnership.unseen(edit.file().place()).blocked();
+            return FileOwnership.unpredictable(edit.file().place()).blocked();
         }
         if (state.at() instanceof PathEntry.Absent) {
             if (!edit.adds() || (edit.file().create() && edit.edit("").isEmpty())) {
@@ -60,7 +60,7 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
         Optional<String> text = text(state);
         if (text.isEmpty()) {
             return new Change.Blocked<>(
-                    state.at() instanceof PathEntry.Plain
+                    state.at() instanceof PathEntry.RegularFile
                             ? "%s is not UTF-8 text of at most %s"
                                     .formatted(path, QuantityText.size(PathQuery.EDIT_LIMIT))
                             : path + " is " + state.at().noun(),
@@ -82,7 +82,7 @@ abstract class EditModule<A extends Record & TextEditArguments> extends FilePlac
     }
 
     @Override
-    public Value.Fields result(PathState state, ModuleCall<A> call) {
+    public Value.MapValue result(PathState state, ModuleCall<A> call) {
         return state.at() instanceof PathEntry.Absent
                 ? new ResultBuilder().put("dest", call.args().file().path()).fields()
                 : super.result(state, call);

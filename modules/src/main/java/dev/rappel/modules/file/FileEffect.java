@@ -9,10 +9,10 @@ sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLin
     sealed interface OnPath extends FileEffect {}
 
     /** A directory was created. Missing parents were created with the same permissions. */
-    record FolderMade(HostPath path, PathEntry.Owned rights) implements OnPath {}
+    record DirectoryCreated(HostPath path, PathEntry.Owned rights) implements OnPath {}
 
     /** The host downloaded or copied a file itself. */
-    record Written(HostPath path, PathEntry.Plain file) implements OnPath {}
+    record Written(HostPath path, PathEntry.RegularFile file) implements OnPath {}
 
     /**
      * An archive was extracted; only the entry names are known.
@@ -34,14 +34,14 @@ sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLin
         }
     }
 
-    record RightsSet(HostPath path, PathEntry.Owned rights) implements OnPath {}
+    record PermissionsSet(HostPath path, PathEntry.Owned rights) implements OnPath {}
 
     /**
      * Permissions were set recursively in a directory.
      *
      * @param owner in chown's format, or empty
      */
-    record RightsSetWithin(HostPath folder, String owner) implements OnPath {}
+    record PermissionsSetRecursively(HostPath folder, String owner) implements OnPath {}
 
     record Removed(HostPath path) implements OnPath {}
 

@@ -71,7 +71,7 @@ public final class FileModule implements Module<FileArguments, PathState> {
     }
 
     @Override
-    public Value.Fields result(PathState state, ModuleCall<FileArguments> call) {
+    public Value.MapValue result(PathState state, ModuleCall<FileArguments> call) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("path", new Value.Text(path(call).text()));
         fields.put(
@@ -79,17 +79,17 @@ public final class FileModule implements Module<FileArguments, PathState> {
                 new Value.Text(
                         switch (state.at()) {
                             case PathEntry.Absent _ -> "absent";
-                            case PathEntry.Folder _ -> "directory";
+                            case PathEntry.Directory _ -> "directory";
                             case PathEntry.Link _ -> "link";
-                            case PathEntry.Plain _, PathEntry.Other _ -> "file";
+                            case PathEntry.RegularFile _, PathEntry.Other _ -> "file";
                         }));
         state.at()
-                .rights()
+                .permissions()
                 .ifPresent(owned -> {
                     fields.put("owner", new Value.Text(owned.user()));
                     fields.put("group", new Value.Text(owned.group()));
                     fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
                 });
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 }

@@ -82,7 +82,7 @@ record FileOwnership(
         }
         // Like chown, clear setuid and setgid, so that the binary does not silently run as the new
         // owner.
-        boolean clearsSetId = state.at() instanceof PathEntry.Plain && !wanted.equals(present);
+        boolean clearsSetId = state.at() instanceof PathEntry.RegularFile && !wanted.equals(present);
         return clearsSetId ? wanted.mode(wanted.mode() & ~SET_ID) : wanted;
     }
 
@@ -127,7 +127,7 @@ record FileOwnership(
      * Returns the blocker for a path whose state cannot be predicted, because earlier tasks
      * redirect it or write unknown content.
      */
-    static Obstacle unseen(HostPath path) {
+    static Obstacle unpredictable(HostPath path) {
         return new Obstacle(
                 "earlier tasks determine what is at " + path.text(),
                 "run those first",
@@ -153,7 +153,7 @@ record FileOwnership(
                     "see `findmnt -T " + directory + "` on the host",
                     Change.Lifted.BY_PROGRAMS);
         }
-        String owner = state.at().rights().map(PathEntry.Owned::user).orElse("");
+        String owner = state.at().permissions().map(PathEntry.Owned::user).orElse("");
         return new Obstacle(
                 state.above().mayWrite()
                         ? "in %s only `%s` may replace or remove %s, not `%s`"

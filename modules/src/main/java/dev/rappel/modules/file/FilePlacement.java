@@ -38,7 +38,7 @@ record FilePlacement(
      */
     private static final String PRIVATE_KEY_MARKER = "PRIVATE KEY-----";
 
-    PathQuery question() {
+    PathQuery query() {
         return new PathQuery(
                 dest,
                 false,
@@ -63,7 +63,7 @@ record FilePlacement(
         if (!same) {
             words.add(describeContent(state.at(), withInheritedGroup(state, after)));
         }
-        if (state.at() instanceof PathEntry.Plain plain) {
+        if (state.at() instanceof PathEntry.RegularFile plain) {
             words.addAll(FileOwnership.differences(plain.owned(), after));
             if (words.isEmpty()) {
                 return new Change.None<>();
@@ -74,8 +74,8 @@ record FilePlacement(
                 return forbidden.get().blocked();
             }
         }
-        PathEntry.Plain expected =
-                new PathEntry.Plain(
+        PathEntry.RegularFile expected =
+                new PathEntry.RegularFile(
                         after, content.size(), Optional.of(content.sha256()), Optional.empty());
         Act act =
                 new Act(
@@ -87,7 +87,7 @@ record FilePlacement(
                                 same ? Optional.empty() : difference(state.at()),
                                 false,
                                 same
-                                        ? List.of(PathChangeSteps.rights(dest, after))
+                                        ? List.of(PathChangeSteps.setPermissions(dest, after))
                                         : steps(state, after))
                         .having(effects(same, expected))
                         .detailing(details(state.at(), after));
@@ -108,7 +108,7 @@ record FilePlacement(
         if (hashed) {
             details.put("sha256", content.sha256());
         }
-        if (before instanceof PathEntry.Plain plain) {
+        if (before instanceof PathEntry.RegularFile plain) {
             details.put("permissions_before", FileOwnership.summary(plain.owned()));
             if (hashed && difference(before).isEmpty()) {
                 details.put("sha256_before", plain.sha256().orElse(""));
@@ -120,17 +120,17 @@ record FilePlacement(
     private boolean keepsExisting(PathState state) {
         return !force
                 && state.place().isPresent()
-                && (state.at() instanceof PathEntry.Plain || state.at() instanceof PathEntry.Link);
+                && (state.at() instanceof PathEntry.RegularFile || state.at() instanceof PathEntry.Link);
     }
 
     private Optional<FileOwnership.Obstacle> obstacle(PathState state) {
         if (state.place().isEmpty()) {
-            return Optional.of(FileOwnership.unseen(dest));
+            return Optional.of(FileOwnership.unpredictable(dest));
         }
         NearestParent above = state.above();
-        if (!state.hasFolder()) {
+        if (!state.hasParentDirectory()) {
             return Optional.of(
-                    above.isFolder()
+                    above.isDirectory()
                             ? new FileOwnership.Obstacle(
                                     "there is no directory " + dest.parent().text(),
                                     "create it first: `file: {path: "
@@ -142,11 +142,11 @@ record FilePlacement(
                                     "correct `dest`",
                                     Change.Lifted.BY_PROGRAMS));
         }
-        if (state.at() instanceof PathEntry.Folder || state.at() instanceof PathEntry.Other) {
+        if (state.at() instanceof PathEntry.Directory || state.at() instanceof PathEntry.Other) {
             return Optional.of(
                     new FileOwnership.Obstacle(
                             dest.text() + " is " + state.at().noun(),
-                            state.at() instanceof PathEntry.Folder
+                            state.at() instanceof PathEntry.Directory
                                     ? "`dest` must be the file itself: write `"
                                             + dest.in("NAME").text()
                                             + "`"
@@ -184,7 +184,7 @@ record FilePlacement(
     }
 
     private boolean isWanted(PathEntry entry) {
-        return entry instanceof PathEntry.Plain plain
+        return entry instanceof PathEntry.RegularFile plain
                 && plain.sha256().filter(content.sha256()::equals).isPresent();
     }
 
@@ -193,7 +193,7 @@ record FilePlacement(
      * theirs.
      */
     private PathEntry.Owned after(PathState state) {
-        if (!(state.at() instanceof PathEntry.Plain plain)) {
+        if (!(state.at() instanceof PathEntry.RegularFile plain)) {
             return rights.fresh(state, DEFAULT_MODE);
         }
         return isWanted(plain) || state.me().isRoot()
@@ -217,11 +217,11 @@ record FilePlacement(
     }
 
     private String describeContent(PathEntry before, PathEntry.Owned after) {
-        String size = content.words();
+        String size = content.describe();
         if (before instanceof PathEntry.Absent) {
             return "new, " + size + ", " + FileOwnership.describe(after);
         }
-        if (!(before instanceof PathEntry.Plain plain)) {
+        if (!(before instanceof PathEntry.RegularFile plain)) {
             return "replaces "
                     + before.noun()
                     + " with a file, "
@@ -246,13 +246,13 @@ record FilePlacement(
     private boolean isSecret(PathEntry before) {
         return content.secret()
                 || content.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent()
-                || (before instanceof PathEntry.Plain plain
+                || (before instanceof PathEntry.RegularFile plain
                         && plain.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent());
     }
 
     private Optional<Act.Difference> difference(PathEntry before) {
         Optional<String> old =
-                before instanceof PathEntry.Plain plain ? plain.text() : Optional.of("");
+                before instanceof PathEntry.RegularFile plain ? plain.text() : Optional.of("");
         Optional<String> text = content.text();
         if (old.isEmpty() || text.isEmpty()) {
             return Optional.empty();
@@ -265,25 +265,25 @@ record FilePlacement(
                         : new Act.Difference(one, other));
     }
 
-    private List<FileEffect> effects(boolean same, PathEntry.Plain expected) {
+    private List<FileEffect> effects(boolean same, PathEntry.RegularFile expected) {
         if (same) {
-            return List.of(new FileEffect.RightsSet(dest, expected.owned()));
+            return List.of(new FileEffect.PermissionsSet(dest, expected.owned()));
         }
         if (content.isFetched()) {
             return List.of(new FileEffect.Written(dest, expected));
         }
         return validate.isEmpty()
                 ? List.of()
-                : List.of(new FileEffect.Moved(dest.unproven(), dest));
+                : List.of(new FileEffect.Moved(dest.stagingPath(), dest));
     }
 
     private List<Step> steps(PathState state, PathEntry.Owned after) {
         List<Step> steps = new ArrayList<>();
-        if (state.at() instanceof PathEntry.Plain) {
+        if (state.at() instanceof PathEntry.RegularFile) {
             steps.add(PathChangeSteps.keep(dest));
         }
 
-        HostPath target = validate.isPresent() ? dest.unproven() : dest;
+        HostPath target = validate.isPresent() ? dest.stagingPath() : dest;
         steps.add(
                 content.put(
                         target,
@@ -302,53 +302,53 @@ record FilePlacement(
     }
 
     Undo undo(PathState before) {
-        boolean kept = before.at() instanceof PathEntry.Plain && !isWanted(before.at());
+        boolean kept = before.at() instanceof PathEntry.RegularFile && !isWanted(before.at());
         String written = content.sha256();
         List<Step> steps = new ArrayList<>();
         if (validate.isPresent() || content.isFetched()) {
-            steps.add(PathChangeSteps.run(PathChangeSteps.UNPROVEN_GONE, dest.unproven().text()));
+            steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, dest.stagingPath().text()));
         }
         steps.add(
                 switch (before.at()) {
-                    case PathEntry.Absent _ -> PathChangeSteps.fileGone(dest, written);
+                    case PathEntry.Absent _ -> PathChangeSteps.removeFile(dest, written);
                     case PathEntry.Link(var _, String target) ->
                             PathChangeSteps.linkForFile(dest, target, written);
-                    case PathEntry.Plain plain ->
+                    case PathEntry.RegularFile plain ->
                             isWanted(plain)
-                                    ? PathChangeSteps.rights(dest, plain.owned())
-                                    : PathChangeSteps.plainBack(
+                                    ? PathChangeSteps.setPermissions(dest, plain.owned())
+                                    : PathChangeSteps.restoreFile(
                                             dest,
                                             plain.sha256().orElse(""),
                                             plain.owned(),
                                             written);
-                    case PathEntry.Folder _, PathEntry.Other _ ->
+                    case PathEntry.Directory _, PathEntry.Other _ ->
                             throw new IllegalStateException("such a change is blocked");
                 });
         return new Undo.Steps(
                 steps, List.of(), kept ? List.of(PathChangeSteps.forget(dest)) : List.of());
     }
 
-    Value.Fields result(PathState state) {
+    Value.MapValue result(PathState state) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         fields.put("dest", new Value.Text(dest.text()));
         // A file that was left unchanged may have different content.
-        Optional<PathEntry.Plain> own =
-                state.at() instanceof PathEntry.Plain plain ? Optional.of(plain) : Optional.empty();
+        Optional<PathEntry.RegularFile> own =
+                state.at() instanceof PathEntry.RegularFile plain ? Optional.of(plain) : Optional.empty();
         fields.put(
                 "sha256",
-                new Value.Text(own.flatMap(PathEntry.Plain::sha256).orElse(content.sha256())));
-        long size = own.map(PathEntry.Plain::size).orElse(content.size());
+                new Value.Text(own.flatMap(PathEntry.RegularFile::sha256).orElse(content.sha256())));
+        long size = own.map(PathEntry.RegularFile::size).orElse(content.size());
         if (size >= 0) {
-            fields.put("size", new Value.Whole(size));
+            fields.put("size", new Value.Int(size));
         }
         state.at()
-                .rights()
+                .permissions()
                 .ifPresent(owned -> {
                     fields.put("owner", new Value.Text(owned.user()));
                     fields.put("group", new Value.Text(owned.group()));
                     fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
                 });
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
     /** Splits the {@code validate} command into arguments. */

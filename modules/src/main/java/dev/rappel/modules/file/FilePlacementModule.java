@@ -15,20 +15,20 @@ import java.util.List;
  */
 abstract class FilePlacementModule<A extends Record> implements Module<A, PathState> {
     /** Returns the query for the current state of the path. */
-    abstract PathQuery question(ModuleCall<A> call);
+    abstract PathQuery query(ModuleCall<A> call);
 
     /** Returns the desired file, whose content may depend on the current state. */
     abstract FilePlacement placement(PathState state, ModuleCall<A> call);
 
     @Override
     public ObservationMethod<PathState> observe(ModuleCall<A> call) {
-        PathQuery question = question(call);
+        PathQuery question = query(call);
         return new ObservationMethod.Scripted<>(question.script(), question::read);
     }
 
     @Override
     public PathState predict(PathState observed, ModuleCall<A> call, List<Act> earlier) {
-        PathQuery question = question(call);
+        PathQuery question = query(call);
         return PathPrediction.of(observed, question.path(), question.follow(), earlier);
     }
 
@@ -43,7 +43,7 @@ abstract class FilePlacementModule<A extends Record> implements Module<A, PathSt
     }
 
     @Override
-    public Value.Fields result(PathState state, ModuleCall<A> call) {
+    public Value.MapValue result(PathState state, ModuleCall<A> call) {
         return placement(state, call).result(state);
     }
 }

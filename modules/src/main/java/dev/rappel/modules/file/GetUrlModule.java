@@ -81,7 +81,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     }
 
     private static Optional<String> sha256(PathState state) {
-        return state.at() instanceof PathEntry.Plain plain ? plain.sha256() : Optional.empty();
+        return state.at() instanceof PathEntry.RegularFile plain ? plain.sha256() : Optional.empty();
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<GetUrlArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<GetUrlArguments> call) {
         return placement(state, call).result(state.path());
     }
 
@@ -137,7 +137,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<GetUrlArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<GetUrlArguments> call, Act act)
             throws Failure, InterruptedException {
         ResultBuilder given = new ResultBuilder();
         for (Step step : act.steps()) {

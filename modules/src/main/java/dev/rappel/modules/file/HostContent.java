@@ -49,7 +49,7 @@ record HostContent(HostPath source, HostPath dest, String sha256) implements New
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return "from " + source.text();
     }
 
@@ -59,7 +59,7 @@ record HostContent(HostPath source, HostPath dest, String sha256) implements New
         return PathChangeSteps.run(
                 COPY,
                 source.text(),
-                dest.unproven().text(),
+                dest.stagingPath().text(),
                 target.text(),
                 PathChangeSteps.octal(rights),
                 ids.orElse(""));

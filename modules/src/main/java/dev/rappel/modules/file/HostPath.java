@@ -131,7 +131,7 @@ record HostPath(String text) {
      * the validator may read neighboring files. logrotate, run-parts, sudo and systemd ignore names
      * that end in {@code ~}.
      */
-    HostPath unproven() {
+    HostPath stagingPath() {
         return sibling(".rappel-new~");
     }
 

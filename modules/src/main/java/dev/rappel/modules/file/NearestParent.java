@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /**
  * The nearest existing ancestor of a path, and what the task's user may do in it.
  *
- * @param isFolder whether it is a directory
+ * @param isDirectory whether it is a directory
  * @param mayWrite whether the user may create and rename entries in it
  * @param onlyOwn whether it is sticky, like /tmp, so that users may rename and remove only their
  *     own entries
@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  */
 record NearestParent(
         HostPath path,
-        boolean isFolder,
+        boolean isDirectory,
         boolean mayWrite,
         boolean onlyOwn,
         Optional<HostPath> immutable,
@@ -30,7 +30,7 @@ record NearestParent(
     /**
      * Returns the state for a directory on the same file system that an earlier act will create.
      */
-    NearestParent folder(HostPath folder, boolean writable) {
+    NearestParent directory(HostPath folder, boolean writable) {
         boolean same = folder.equals(path);
         return new NearestParent(
                 folder,
@@ -50,7 +50,7 @@ record NearestParent(
                         ? Optional.empty()
                         : Optional.of(new PathState.Account(-1, owned.gid(), "", owned.group()));
         return new NearestParent(
-                path, isFolder, mayWrite, onlyOwn, immutable, mounted, free, group);
+                path, isDirectory, mayWrite, onlyOwn, immutable, mounted, free, group);
     }
 
     static boolean isSetgid(PathEntry.Owned owned) {

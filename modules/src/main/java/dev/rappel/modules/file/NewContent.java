@@ -23,7 +23,7 @@ interface NewContent {
     Optional<String> text();
 
     /** A short description: the size or the source. */
-    String words();
+    String describe();
 
     /**
      * Returns the step that installs the content atomically.

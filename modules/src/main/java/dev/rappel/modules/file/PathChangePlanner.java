@@ -20,7 +20,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
 
     Change<PathState> diff(PathState state) {
         if (state.place().isEmpty()) {
-            return FileOwnership.unseen(path).blocked();
+            return FileOwnership.unpredictable(path).blocked();
         }
         if (args.kind() == FileArguments.State.ABSENT) {
             return absent(state);
@@ -33,7 +33,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
             case FILE -> file(state);
             case TOUCH ->
                     state.at() instanceof PathEntry.Absent ? empty().diff(state) : file(state);
-            case DIRECTORY -> folder(state);
+            case DIRECTORY -> directory(state);
             case LINK -> link(state, args.src().orElse(""));
             case ABSENT -> throw new IllegalStateException("handled above");
         };
@@ -67,8 +67,8 @@ record PathChangePlanner(HostPath path, FileArguments args) {
     private static String summary(PathEntry entry) {
         return switch (entry) {
             case PathEntry.Absent _ -> "absent";
-            case PathEntry.Plain _ -> "file";
-            case PathEntry.Folder _ -> "directory";
+            case PathEntry.RegularFile _ -> "file";
+            case PathEntry.Directory _ -> "directory";
             case PathEntry.Link link -> "link:" + link.target();
             case PathEntry.Other _ -> "other";
         };
@@ -102,13 +102,13 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                             "there is no file " + path.text(),
                             "create it with `copy` or `template`; `file` only sets its permissions",
                             Change.Lifted.BY_PROGRAMS);
-            case PathEntry.Folder folder when allowsDirectory() -> rights(state, folder.owned());
-            case PathEntry.Folder _, PathEntry.Link _ ->
+            case PathEntry.Directory folder when allowsDirectory() -> rights(state, folder.owned());
+            case PathEntry.Directory _, PathEntry.Link _ ->
                     new Change.Blocked<>(
                             path.text() + " is " + state.at().noun(),
                             "use `state: directory` or `state: link`",
                             Change.Lifted.BY_PROGRAMS);
-            case PathEntry.Plain plain -> rights(state, plain.owned());
+            case PathEntry.RegularFile plain -> rights(state, plain.owned());
             case PathEntry.Other other -> rights(state, other.owned());
         };
     }
@@ -118,10 +118,10 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         return args.state().isEmpty() || args.kind() == FileArguments.State.TOUCH;
     }
 
-    private Change<PathState> folder(PathState state) {
+    private Change<PathState> directory(PathState state) {
         return switch (state.at()) {
             case PathEntry.Absent _ -> {
-                if (!state.above().isFolder()) {
+                if (!state.above().isDirectory()) {
                     yield new Change.Blocked<>(
                             state.above().path().text() + " is not a directory",
                             "correct `path`",
@@ -136,12 +136,12 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                                         Act.Kind.CREATE,
                                         path.text(),
                                         "new directory, " + FileOwnership.describe(owned),
-                                        PathChangeSteps.folder(path, owned))
-                                .having(List.of(new FileEffect.FolderMade(path, owned)));
-                yield some(act, state.at(new PathEntry.Folder(owned)));
+                                        PathChangeSteps.directory(path, owned))
+                                .having(List.of(new FileEffect.DirectoryCreated(path, owned)));
+                yield some(act, state.at(new PathEntry.Directory(owned)));
             }
-            case PathEntry.Folder folder -> rights(state, folder.owned());
-            case PathEntry.Plain _, PathEntry.Link _, PathEntry.Other _ -> wrongKind(state);
+            case PathEntry.Directory folder -> rights(state, folder.owned());
+            case PathEntry.RegularFile _, PathEntry.Link _, PathEntry.Other _ -> wrongKind(state);
         };
     }
 
@@ -152,11 +152,11 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                     case PathEntry.Absent _ -> "link → " + target;
                     case PathEntry.Link(var _, String now) ->
                             now.equals(target) ? "" : "link " + now + " → " + target;
-                    case PathEntry.Plain _ when args.force() -> "a file → a link to " + target;
-                    case PathEntry.Plain _, PathEntry.Folder _, PathEntry.Other _ -> "no";
+                    case PathEntry.RegularFile _ when args.force() -> "a file → a link to " + target;
+                    case PathEntry.RegularFile _, PathEntry.Directory _, PathEntry.Other _ -> "no";
                 };
         if (description.equals("no")) {
-            return state.at() instanceof PathEntry.Plain
+            return state.at() instanceof PathEntry.RegularFile
                     ? new Change.Blocked<>(
                             path.text() + " is a file",
                             "set `force: true` to replace it with the link",
@@ -164,12 +164,12 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                     : wrongKind(state);
         }
         List<Step> steps = new ArrayList<>();
-        if (state.at() instanceof PathEntry.Plain) {
+        if (state.at() instanceof PathEntry.RegularFile) {
             steps.add(PathChangeSteps.aside(path));
         }
         List<String> descriptions = new ArrayList<>();
         if (!description.isEmpty()) {
-            if (!state.hasFolder()) {
+            if (!state.hasParentDirectory()) {
                 return new Change.Blocked<>(
                         "there is no directory " + path.parent().text(),
                         "create it first",
@@ -245,8 +245,8 @@ record PathChangePlanner(HostPath path, FileArguments args) {
         List<Step> steps = new ArrayList<>();
         List<FileEffect> effects = new ArrayList<>();
         if (!descriptions.isEmpty()) {
-            steps.add(PathChangeSteps.rights(path, then));
-            effects.add(new FileEffect.RightsSet(path, then));
+            steps.add(PathChangeSteps.setPermissions(path, then));
+            effects.add(new FileEffect.PermissionsSet(path, then));
         }
         if (!state.within().isEmpty()) {
             int count = state.within().size();
@@ -260,7 +260,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                             path,
                             args.mode().map(m -> PathChangeSteps.octal(m.bits())).orElse(""),
                             owner(state)));
-            effects.add(new FileEffect.RightsSetWithin(path, owner(state)));
+            effects.add(new FileEffect.PermissionsSetRecursively(path, owner(state)));
         }
         if (steps.isEmpty()) {
             return new Change.None<>();
@@ -318,7 +318,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
     }
 
     private boolean isReplacedByLink(PathState before) {
-        return args.kind() == FileArguments.State.LINK && before.at() instanceof PathEntry.Plain;
+        return args.kind() == FileArguments.State.LINK && before.at() instanceof PathEntry.RegularFile;
     }
 
     private List<Step> linkBack(PathState before, String written) {
@@ -327,7 +327,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                     PathChangeSteps.linkBack(path, target, written),
                     PathChangeSteps.run(PathChangeSteps.LINK_OWNER, path.text(), owned.ids()));
         }
-        Step gone = PathChangeSteps.run(PathChangeSteps.LINK_GONE, path.text(), written);
+        Step gone = PathChangeSteps.run(PathChangeSteps.REMOVE_LINK, path.text(), written);
         return isReplacedByLink(before)
                 ? List.of(gone, PathChangeSteps.asideBack(path))
                 : List.of(gone);
@@ -341,7 +341,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 if (before.at() instanceof PathEntry.Absent) {
                     yield List.of(
                             PathChangeSteps.run(
-                                    PathChangeSteps.FOLDERS_GONE,
+                                    PathChangeSteps.REMOVE_DIRECTORIES,
                                     before
                                             .place()
                                             .orElse(path)
@@ -354,7 +354,7 @@ record PathChangePlanner(HostPath path, FileArguments args) {
                 if (!before.within().isEmpty()) {
                     steps.add(PathChangeSteps.withinBack(before.within()));
                 }
-                before.at().rights().ifPresent(o -> steps.add(PathChangeSteps.rights(path, o)));
+                before.at().permissions().ifPresent(o -> steps.add(PathChangeSteps.setPermissions(path, o)));
                 yield List.copyOf(steps);
             }
         };

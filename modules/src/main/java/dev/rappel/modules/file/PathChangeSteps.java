@@ -25,7 +25,7 @@ final class PathChangeSteps {
      * set on the deepest directory first: while its parents are still private, no other user can
      * read or replace it.
      */
-    static final String FOLDER =
+    static final String CREATE_DIRECTORY =
             """
             mode=$2 ids=$3 a=${1%/*}
             set -- "$1"
@@ -41,7 +41,7 @@ final class PathChangeSteps {
     /**
      * Sets permissions. $1 path, $2 mode, $3 uid:gid. chown clears setuid bits, so chmod runs last.
      */
-    static final String RIGHTS =
+    static final String SET_PERMISSIONS =
             """
             [ -e "$1" ] || exit 0
             [ "$(stat -L -c %u:%g -- "$1")" = "$3" ] || chown -- "$3" "$1" || exit
@@ -90,7 +90,7 @@ final class PathChangeSteps {
      * its directory, so that readers never see two links.
      */
     static final String LINK =
-            BackupScripts.FOLDER
+            BackupScripts.FUNCTIONS
                     + """
                     away "$3"
                     ln -s -- "$2" "$kept.$$" || exit
@@ -138,19 +138,19 @@ final class PathChangeSteps {
             """;
 
     /** Removes the unvalidated temporary file $1 and its wget config. */
-    static final String UNPROVEN_GONE =
+    static final String REMOVE_STAGED =
             """
             rm -f -- "$1" "$1.rc"
             """;
 
     /** Removes the link $1 if it points to $2. */
-    static final String LINK_GONE =
+    static final String REMOVE_LINK =
             """
             if [ -L "$1" ] && [ "$(readlink -- "$1")" = "$2" ]; then rm -f -- "$1"; fi
             """;
 
     /** Removes the given directories, deepest first. Stops at one that is not empty. */
-    static final String FOLDERS_GONE =
+    static final String REMOVE_DIRECTORIES =
             """
             for d in "$@"; do
               if [ -d "$d" ]; then rmdir -- "$d" 2>/dev/null || exit 0; fi
@@ -171,12 +171,12 @@ final class PathChangeSteps {
         return run(RECURSIVE_DEADLINE, WITHIN, path.text(), mode, owner);
     }
 
-    static Step folder(HostPath path, PathEntry.Owned owned) {
-        return run(FOLDER, path.text(), octal(owned), owned.ids());
+    static Step directory(HostPath path, PathEntry.Owned owned) {
+        return run(CREATE_DIRECTORY, path.text(), octal(owned), owned.ids());
     }
 
-    static Step rights(HostPath path, PathEntry.Owned owned) {
-        return run(RIGHTS, path.text(), octal(owned), owned.ids());
+    static Step setPermissions(HostPath path, PathEntry.Owned owned) {
+        return run(SET_PERMISSIONS, path.text(), octal(owned), owned.ids());
     }
 
     static Step link(HostPath path, String target) {
@@ -194,7 +194,7 @@ final class PathChangeSteps {
     }
 
     static Step keep(HostPath path) {
-        return run(BackupScripts.KEEP, path.text(), path.before().text(), path.fresh().text());
+        return run(BackupScripts.BACK_UP, path.text(), path.before().text(), path.fresh().text());
     }
 
     static Step aside(HostPath path) {
@@ -211,9 +211,9 @@ final class PathChangeSteps {
      * @param sha256 the hash of the previous content
      * @param written the hash of the content that the change wrote
      */
-    static Step plainBack(HostPath path, String sha256, PathEntry.Owned owned, String written) {
+    static Step restoreFile(HostPath path, String sha256, PathEntry.Owned owned, String written) {
         return run(
-                BackupScripts.PLAIN_BACK,
+                BackupScripts.RESTORE_FILE,
                 path.text(),
                 path.before().text(),
                 sha256,
@@ -222,8 +222,8 @@ final class PathChangeSteps {
                 written);
     }
 
-    static Step fileGone(HostPath path, String written) {
-        return run(BackupScripts.FILE_GONE, path.text(), path.before().text(), written);
+    static Step removeFile(HostPath path, String written) {
+        return run(BackupScripts.REMOVE_FILE, path.text(), path.before().text(), written);
     }
 
     /** Returns the step that restores a link that was replaced by a file. */

@@ -14,11 +14,11 @@ sealed interface PathEntry {
      * @param text the content, only if it is text, within the size limit, and differs from the
      *     desired content
      */
-    record Plain(Owned owned, long size, Optional<String> sha256, Optional<String> text)
+    record RegularFile(Owned owned, long size, Optional<String> sha256, Optional<String> text)
             implements PathEntry {}
 
     /** A directory. */
-    record Folder(Owned owned) implements PathEntry {}
+    record Directory(Owned owned) implements PathEntry {}
 
     /** A symbolic link. */
     record Link(Owned owned, String target) implements PathEntry {}
@@ -65,19 +65,19 @@ sealed interface PathEntry {
     default String noun() {
         return switch (this) {
             case Absent _ -> "nothing";
-            case Plain _ -> "a file";
-            case Folder _ -> "a directory";
+            case RegularFile _ -> "a file";
+            case Directory _ -> "a directory";
             case Link(Owned _, String target) -> "a link to " + target;
             case Other _ -> "a special file";
         };
     }
 
     /** The owner, group and mode; empty if the path does not exist. */
-    default Optional<Owned> rights() {
+    default Optional<Owned> permissions() {
         return switch (this) {
             case Absent _ -> Optional.empty();
-            case Plain plain -> Optional.of(plain.owned);
-            case Folder folder -> Optional.of(folder.owned);
+            case RegularFile plain -> Optional.of(plain.owned);
+            case Directory folder -> Optional.of(folder.owned);
             case Link link -> Optional.of(link.owned);
             case Other other -> Optional.of(other.owned);
         };
@@ -87,8 +87,8 @@ sealed interface PathEntry {
     default PathEntry with(Owned rights) {
         return switch (this) {
             case Absent absent -> absent;
-            case Plain plain -> new Plain(rights, plain.size, plain.sha256, plain.text);
-            case Folder _ -> new Folder(rights);
+            case RegularFile plain -> new RegularFile(rights, plain.size, plain.sha256, plain.text);
+            case Directory _ -> new Directory(rights);
             case Link link -> new Link(rights, link.target);
             case Other _ -> new Other(rights);
         };

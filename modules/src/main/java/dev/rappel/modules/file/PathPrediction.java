@@ -23,7 +23,7 @@ final class PathPrediction {
         this.written = written;
         this.follow = follow;
         this.path = state.place().orElse(written);
-        this.first = state.at().rights();
+        this.first = state.at().permissions();
         this.state = state;
     }
 
@@ -96,9 +96,9 @@ final class PathPrediction {
 
     private void apply(Act act, FileEffect effect) {
         switch (effect) {
-            case FileEffect.FolderMade(HostPath made, var rights) ->
-                    folder(place(act, made.text()), rights);
-            case FileEffect.Written(HostPath there, PathEntry.Plain file) -> {
+            case FileEffect.DirectoryCreated(HostPath made, var rights) ->
+                    directory(place(act, made.text()), rights);
+            case FileEffect.Written(HostPath there, PathEntry.RegularFile file) -> {
                 if (place(act, there.text()).equals(path)) {
                     state = state.at(file);
                 }
@@ -108,7 +108,7 @@ final class PathPrediction {
                     state = state.place(Optional.empty());
                 }
             }
-            case FileEffect.RightsSet(HostPath there, var rights) -> {
+            case FileEffect.PermissionsSet(HostPath there, var rights) -> {
                 HostPath place = place(act, there.text());
                 if (place.equals(path)) {
                     state = state.at(state.at().with(rights));
@@ -118,7 +118,7 @@ final class PathPrediction {
                     state = state.above(state.above().with(rights));
                 }
             }
-            case FileEffect.RightsSetWithin(HostPath folder, String owner) -> {
+            case FileEffect.PermissionsSetRecursively(HostPath folder, String owner) -> {
                 String me = Long.toString(state.me().uid());
                 markWritable(
                         state.above().path().isIn(place(act, folder.text()))
@@ -191,8 +191,8 @@ final class PathPrediction {
 
     private void put(Act act, Upload upload) {
         PathEntry.Owned own = state.own(Integer.parseInt(upload.mode(), 8));
-        PathEntry.Plain file =
-                new PathEntry.Plain(
+        PathEntry.RegularFile file =
+                new PathEntry.RegularFile(
                         upload.owner().map(ids -> ids(own, ids)).orElse(own),
                         upload.content().size(),
                         Optional.of(upload.content().sha256()),
@@ -204,9 +204,9 @@ final class PathPrediction {
     }
 
     /** Applies the creation of a directory, including missing parents with the same permissions. */
-    private void folder(HostPath folder, PathEntry.Owned rights) {
+    private void directory(HostPath folder, PathEntry.Owned rights) {
         if (folder.isIn(path) && state.at() instanceof PathEntry.Absent) {
-            state = state.at(new PathEntry.Folder(rights));
+            state = state.at(new PathEntry.Directory(rights));
         }
         HostPath shared = path.parent();
         while (!folder.isIn(shared)) {
@@ -216,14 +216,14 @@ final class PathPrediction {
             state =
                     state.above(
                             state.above()
-                                    .folder(shared, rights.letsWrite(state.me()))
+                                    .directory(shared, rights.letsWrite(state.me()))
                                     .with(rights));
         }
     }
 
     /** Marks the parent as writable if an earlier task makes it so. */
     private void markWritable(boolean writable) {
-        if (writable && state.above().isFolder()) {
+        if (writable && state.above().isDirectory()) {
             state = state.above(state.above().path(), true);
         }
     }

@@ -347,12 +347,12 @@ record PathQuery(
                         bits & 07777);
         return switch (bits & 0170000) {
             case 0100000 ->
-                    new PathEntry.Plain(
+                    new PathEntry.RegularFile(
                             owned,
                             Long.parseLong(parts[3]),
                             Optional.ofNullable(output.get("sha256")),
                             Optional.ofNullable(output.get("text")).flatMap(PathQuery::text64));
-            case 0040000 -> new PathEntry.Folder(owned);
+            case 0040000 -> new PathEntry.Directory(owned);
             case 0120000 -> new PathEntry.Link(owned, decode(require(output, "target")));
             default -> new PathEntry.Other(owned);
         };

@@ -52,13 +52,13 @@ record PathState(
 
     /** Whether the task's user may create or replace an entry at this path. */
     boolean mayReplace() {
-        boolean held = above.onlyOwn() && at.rights().filter(o -> o.uid() != me.uid()).isPresent();
+        boolean held = above.onlyOwn() && at.permissions().filter(o -> o.uid() != me.uid()).isPresent();
         return above.mayWrite() && !held && above.immutable().isEmpty() && !above.mounted();
     }
 
     /** Whether the path's parent directory exists. */
-    boolean hasFolder() {
-        return above.isFolder() && place.map(HostPath::parent).equals(Optional.of(above.path()));
+    boolean hasParentDirectory() {
+        return above.isDirectory() && place.map(HostPath::parent).equals(Optional.of(above.path()));
     }
 
     /** Returns the act with this path's canonical form as its location. */
@@ -77,7 +77,7 @@ record PathState(
     }
 
     PathState above(HostPath directory, boolean writable) {
-        return above(above.folder(directory, writable));
+        return above(above.directory(directory, writable));
     }
 
     PathState above(NearestParent other) {

@@ -46,7 +46,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
             FIELDS.put(name, ValueType.Simple.TEXT);
         }
         for (String name : List.of("size", "uid", "gid", "mtime")) {
-            FIELDS.put(name, ValueType.Simple.WHOLE);
+            FIELDS.put(name, ValueType.Simple.INT);
         }
         for (String name : List.of("readable", "writeable", "executable")) {
             FIELDS.put(name, ValueType.Simple.BOOL);
@@ -72,7 +72,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                     .results(
                             new DeclaredOutput(
                                     "stat",
-                                    new ValueType.Fields(FIELDS, false),
+                                    new ValueType.MapType(FIELDS, false),
                                     "The path's attributes, named as in Ansible: `"
                                             + String.join("`, `", FIELDS.keySet())
                                             + "`. `checksum` is a SHA-256 unless `checksum_algorithm` is set, and `mtime` is in seconds since the epoch."));
@@ -186,16 +186,16 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<StatArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<StatArguments> call) {
         PathEntry at = state.path().at();
         ResultBuilder stat =
                 new ResultBuilder()
                         .put("exists", !(at instanceof PathEntry.Absent))
                         .put("path", call.args().path());
-        at.rights()
+        at.permissions()
                 .ifPresent(owned ->
-                        stat.put("isreg", at instanceof PathEntry.Plain)
-                                .put("isdir", at instanceof PathEntry.Folder)
+                        stat.put("isreg", at instanceof PathEntry.RegularFile)
+                                .put("isdir", at instanceof PathEntry.Directory)
                                 .put("islnk", at instanceof PathEntry.Link)
                                 .put("isblk", isOther(state, "b"))
                                 .put("ischr", isOther(state, "c"))
@@ -210,7 +210,7 @@ public final class StatModule implements ReadOnlyModule<StatArguments, StatModul
                                 .put("readable", state.more().contains("r"))
                                 .put("writeable", state.more().contains("w"))
                                 .put("executable", state.more().contains("x")));
-        if (at instanceof PathEntry.Plain plain) {
+        if (at instanceof PathEntry.RegularFile plain) {
             stat.put("size", plain.size());
             plain.sha256().or(() -> state.word(SUM)).ifPresent(hash -> stat.put("checksum", hash));
         }

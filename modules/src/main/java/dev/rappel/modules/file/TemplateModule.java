@@ -12,8 +12,8 @@ public final class TemplateModule extends FilePlacementModule<TemplateArguments>
     }
 
     @Override
-    PathQuery question(ModuleCall<TemplateArguments> call) {
-        return placement(call).question();
+    PathQuery query(ModuleCall<TemplateArguments> call) {
+        return placement(call).query();
     }
 
     @Override

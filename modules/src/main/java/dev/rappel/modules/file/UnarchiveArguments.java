@@ -90,7 +90,7 @@ public record UnarchiveArguments(
         return isZip(src.or(() -> hostSrc));
     }
 
-    HostPath folder() {
+    HostPath directory() {
         return HostPath.of("dest", dest);
     }
 
@@ -100,12 +100,12 @@ public record UnarchiveArguments(
     }
 
     /** Whether the task overrides the archive's ownership or modes. */
-    boolean changesRights() {
+    boolean overridesPermissions() {
         return owner.isPresent() || group.isPresent() || mode.isPresent();
     }
 
     /** The arguments for tar or unzip that follow the archive's name. */
-    List<String> choice() {
+    List<String> selectionArguments() {
         List<String> arguments = new ArrayList<>(extraOpts);
         if (isZip()) {
             arguments.addAll(include);
@@ -133,6 +133,6 @@ public record UnarchiveArguments(
         return script(
                 isZip() ? ArchiveScripts.LIST_ZIP : ArchiveScripts.LIST_TAR,
                 List.of(path),
-                choice());
+                selectionArguments());
     }
 }

@@ -92,14 +92,14 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                         archive,
                         host.run(
                                 args.script(
-                                        ArchiveScripts.LOOK,
+                                        ArchiveScripts.INSPECT,
                                         List.of(
                                                 args.dest(),
                                                 args.owner().orElse(""),
                                                 args.group().orElse(""),
                                                 UnpackedOwnership.query(archive)),
                                         archive.names())));
-        return seen.folder().isPresent() && seen.rightAsFarAsSeen(args)
+        return seen.folder().isPresent() && seen.metadataMatches(args)
                 ? seen.comparedTo(
                         host.run(args.script(ArchiveScripts.SUM, directory, archive.files())))
                 : seen;
@@ -114,16 +114,16 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     @Override
     public UnpackedState predict(
             UnpackedState observed, ModuleCall<UnarchiveArguments> call, List<Act> earlier) {
-        HostPath directory = call.args().folder();
-        List<FileEffect.FolderMade> made =
+        HostPath directory = call.args().directory();
+        List<FileEffect.DirectoryCreated> made =
                 earlier.stream()
-                        .flatMap(act -> act.effects(FileEffect.FolderMade.class))
+                        .flatMap(act -> act.effects(FileEffect.DirectoryCreated.class))
                         .filter(effect -> effect.path().isIn(directory))
                         .toList();
         Optional<String> inheritedGroup =
                 made.stream()
                         .filter(effect -> effect.path().equals(directory))
-                        .map(FileEffect.FolderMade::rights)
+                        .map(FileEffect.DirectoryCreated::rights)
                         .filter(NearestParent::isSetgid)
                         .map(PathEntry.Owned::group)
                         .findFirst();
@@ -175,7 +175,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         if (obstacle.isPresent()) {
             return obstacle.get().blocked();
         }
-        if (state.same() && state.rightAsFarAsSeen(args)) {
+        if (state.same() && state.metadataMatches(args)) {
             return new Change.None<>();
         }
         if (!state.writable()) {
@@ -215,7 +215,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
      */
     private static HostPath place(UnpackedState before, UnarchiveArguments args) {
         String change = args + before.archive().sha256() + new TreeMap<>(before.there());
-        return args.folder()
+        return args.directory()
                 .in(
                         ".rappel-archive-"
                                 + Sha256.of(change.getBytes(StandardCharsets.UTF_8))
@@ -231,7 +231,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
             steps.add(
                     new Step.Run(
                             args.script(
-                                    ArchiveScripts.KEEP,
+                                    ArchiveScripts.BACK_UP,
                                     List.of(dest, place.before().text()),
                                     state.replaced())));
         }
@@ -243,12 +243,12 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                         args.script(
                                 args.isZip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR,
                                 List.of(dest, args.hostSrc().orElse(place.text())),
-                                args.choice())));
-        if (args.changesRights()) {
+                                args.selectionArguments())));
+        if (args.overridesPermissions()) {
             steps.add(
                     new Step.Run(
                             args.script(
-                                    ArchiveScripts.RIGHTS,
+                                    ArchiveScripts.SET_PERMISSIONS,
                                     List.of(
                                             dest,
                                             args.owner().orElse("")
@@ -262,7 +262,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                                     .orElse("")),
                                     state.unpackedNames())));
         }
-        steps.add(PathChangeSteps.run(PathChangeSteps.UNPROVEN_GONE, place.text()));
+        steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()));
         return steps;
     }
 
@@ -275,10 +275,10 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         HostPath place = place(before, args);
         return new Undo.Steps(
                 List.of(
-                        PathChangeSteps.run(PathChangeSteps.UNPROVEN_GONE, place.text()),
+                        PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()),
                         new Step.Run(
                                 args.script(
-                                        ArchiveScripts.BACK,
+                                        ArchiveScripts.ROLL_BACK,
                                         List.of(args.dest(), place.before().text()),
                                         before.fresh().reversed()))),
                 List.of(),
@@ -286,7 +286,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     }
 
     @Override
-    public Value.Fields result(UnpackedState state, ModuleCall<UnarchiveArguments> call) {
+    public Value.MapValue result(UnpackedState state, ModuleCall<UnarchiveArguments> call) {
         return new ResultBuilder().put("dest", call.args().dest()).fields();
     }
 }

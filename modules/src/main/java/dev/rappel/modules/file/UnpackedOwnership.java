@@ -22,7 +22,7 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
         }
     }
 
-    /** The archive's owners as a parameter of {@link ArchiveScripts#LOOK}. */
+    /** The archive's owners as a parameter of {@link ArchiveScripts#INSPECT}. */
     static String query(ArchiveListing archive) {
         return archive.owners().stream()
                 .map(owner ->
@@ -32,7 +32,7 @@ record UnpackedOwnership(Names creator, List<Names> restored) {
     }
 
     /**
-     * Parses the output of {@link ArchiveScripts#LOOK}, given as lines keyed by their first token.
+     * Parses the output of {@link ArchiveScripts#INSPECT}, given as lines keyed by their first token.
      */
     static UnpackedOwnership parse(Map<String, String> answer) {
         return new UnpackedOwnership(

@@ -82,7 +82,7 @@ record UnpackedState(
             Optional<String> target,
             boolean isFolder) {}
 
-    /** Parses the output of {@link ArchiveScripts#LOOK}. */
+    /** Parses the output of {@link ArchiveScripts#INSPECT}. */
     static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
         Map<String, String> output = new HashMap<>();
         for (String line : reply.out().lines().toList()) {
@@ -173,7 +173,7 @@ record UnpackedState(
     }
 
     /** Whether every entry exists with the expected type, size and permissions. */
-    boolean rightAsFarAsSeen(UnarchiveArguments args) {
+    boolean metadataMatches(UnarchiveArguments args) {
         return archive.entries().stream().allMatch(entry -> matches(entry, args));
     }
 
@@ -197,7 +197,7 @@ record UnpackedState(
     private static boolean hasMode(Present found, Entry entry, UnarchiveArguments args) {
         int mode = args.mode().map(FileMode::bits).orElse(entry.mode());
         // chown clears the setuid and setgid bits, and unzip never sets them.
-        boolean whole = args.mode().isPresent() || !(args.isZip() || args.changesRights());
+        boolean whole = args.mode().isPresent() || !(args.isZip() || args.overridesPermissions());
         return mode < 0 || ((found.mode ^ mode) & (whole ? 07777 : 0777)) == 0;
     }
 
@@ -232,7 +232,7 @@ record UnpackedState(
                             Change.Lifted.NEVER));
         }
         if (later) {
-            return Optional.of(FileOwnership.unseen(args.folder()));
+            return Optional.of(FileOwnership.unpredictable(args.directory()));
         }
         if (folder.isEmpty()) {
             return Optional.of(

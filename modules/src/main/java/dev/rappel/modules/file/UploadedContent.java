@@ -67,7 +67,7 @@ record UploadedContent(FileContent content) implements NewContent {
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return QuantityText.size(content.size());
     }
 

@@ -111,7 +111,7 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
             return Optional.empty();
         }
         return switch (name) {
-            case "cpus", "clock" -> parseLong(text).map(Value.Whole::new);
+            case "cpus", "clock" -> parseLong(text).map(Value.Int::new);
             case "memory" -> parseLong(text).map(k -> new DataSize(k << 10, k + " KiB"));
             case "os_version", "systemd" -> VersionNumber.parse(text).map(v -> v);
             default -> Optional.of(new Value.Text(text));
@@ -128,14 +128,14 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
     }
 
     @Override
-    public Value.Fields result(Facts state, ModuleCall<FactsArguments> call) {
-        return new Value.Fields(state.values());
+    public Value.MapValue result(Facts state, ModuleCall<FactsArguments> call) {
+        return new Value.MapValue(state.values());
     }
 
     @Override
-    public Value.Fields facts(Facts state) {
+    public Value.MapValue facts(Facts state) {
         SequencedMap<String, Value> published = new LinkedHashMap<>();
         state.values().forEach((name, value) -> published.put(PREFIX + name, value));
-        return new Value.Fields(published);
+        return new Value.MapValue(published);
     }
 }

@@ -36,7 +36,7 @@ public final class FactsModuleSpec {
                 ValueType.Simple.TEXT,
                 "The CPU architecture, such as `x86_64` or `aarch64`."),
         new DeclaredOutput(
-                "host.cpus", ValueType.Simple.WHOLE, "The number of available processors."),
+                "host.cpus", ValueType.Simple.INT, "The number of available processors."),
         new DeclaredOutput("host.memory", ValueType.Simple.SIZE, "The total usable memory."),
         new DeclaredOutput("host.systemd", ValueType.Simple.VERSION, "The version of systemd."),
         new DeclaredOutput(
@@ -50,7 +50,7 @@ public final class FactsModuleSpec {
                 "The kernel's boot ID, which changes with every boot."),
         new DeclaredOutput(
                 "host.clock",
-                ValueType.Simple.WHOLE,
+                ValueType.Simple.INT,
                 "The host's time, in seconds since the epoch.")
     };
 

@@ -34,7 +34,7 @@ public final class PossibleReboot {
     /** Records the current boot; call it before the command. */
     public static PossibleReboot on(HostAccess host, Duration timeout)
             throws Failure, InterruptedException {
-        return new PossibleReboot(host, RebootModule.look(host, false), isScheduled(host), timeout);
+        return new PossibleReboot(host, RebootModule.readBootState(host, false), isScheduled(host), timeout);
     }
 
     private static boolean isScheduled(HostAccess host) throws Failure, InterruptedException {
@@ -51,13 +51,13 @@ public final class PossibleReboot {
         while (true) {
             Optional<String> pending;
             try {
-                BootState now = RebootModule.look(host, false);
+                BootState now = RebootModule.readBootState(host, false);
                 if (!now.id().equals(before.id())) {
                     break;
                 }
                 pending = pendingShutdown(now);
             } catch (Failure failure) {
-                pending = Optional.of(RebootWatch.whileAway(failure));
+                pending = Optional.of(RebootWatch.describeOutage(failure));
             }
             quietPolls = pending.isPresent() ? 0 : quietPolls + 1;
             if (quietPolls == QUIET_POLLS) {

@@ -76,7 +76,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
     }
 
     /** Reads a host's current boot state, for modules that build on a reboot. */
-    public static BootState look(HostAccess host, boolean needed)
+    public static BootState readBootState(HostAccess host, boolean needed)
             throws Failure, InterruptedException {
         return BootState.read(host.run(query(needed)));
     }
@@ -147,7 +147,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<RebootArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<RebootArguments> call, Act act)
             throws Failure, InterruptedException {
 
         RebootArguments args = call.args();
@@ -157,7 +157,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
             return ModuleCall.nothing();
         }
         RebootWatch watch =
-                new RebootWatch(host, look(host, false), args.timeout(), "reboot_timeout");
+                new RebootWatch(host, readBootState(host, false), args.timeout(), "reboot_timeout");
         try {
             StepRunner.run(host, host.name() + " was not rebooted", act.steps());
         } catch (Failure failure) {
@@ -181,8 +181,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
     }
 
     @Override
-    public Value.Fields result(BootState state, ModuleCall<RebootArguments> call) {
-        Value.Fields given = call.done().orElseGet(ModuleCall::nothing);
+    public Value.MapValue result(BootState state, ModuleCall<RebootArguments> call) {
+        Value.MapValue given = call.done().orElseGet(ModuleCall::nothing);
         return new ResultBuilder()
                 .put(REBOOTED, ResultBuilder.field(given, REBOOTED, new Value.Bool(false)))
                 .put("elapsed", ResultBuilder.field(given, "elapsed", new Value.Decimal(0)))

@@ -52,9 +52,9 @@ final class RebootWatch {
             pause("rebooting", status);
             BootState now;
             try {
-                now = RebootModule.look(host, false);
+                now = RebootModule.readBootState(host, false);
             } catch (Failure away) {
-                status = whileAway(away);
+                status = describeOutage(away);
                 continue;
             }
             if (now.id().equals(before.id())) {
@@ -116,7 +116,7 @@ final class RebootWatch {
                 if (time.isOver()) {
                     throw away;
                 }
-                status = whileAway(away);
+                status = describeOutage(away);
             }
             pause("waiting", status);
         }
@@ -135,7 +135,7 @@ final class RebootWatch {
      * Describes a failure during the reboot, when any error is expected. Rethrows if another run
      * holds the host's lock, which waiting will not fix.
      */
-    static String whileAway(Failure away) throws Failure {
+    static String describeOutage(Failure away) throws Failure {
         if (away.kind() == Failure.Kind.LOCKED) {
             throw away;
         }

@@ -143,7 +143,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
 
     private static Setting read(ScriptResult reply) throws Failure {
         Map<String, String> output =
-                ScriptFactory.answer(reply, "cannot read the host's kernel parameters");
+                ScriptFactory.parseOutput(reply, "cannot read the host's kernel parameters");
         return new Setting(
                 output.getOrDefault("path", ""),
                 Optional.ofNullable(output.get("file"))
@@ -288,7 +288,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
     }
 
     @Override
-    public Value.Fields result(Setting state, ModuleCall<SysctlArguments> call) {
+    public Value.MapValue result(Setting state, ModuleCall<SysctlArguments> call) {
         return new ResultBuilder().put("value", state.live().orElse("")).fields();
     }
 }

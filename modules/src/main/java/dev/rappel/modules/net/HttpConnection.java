@@ -110,7 +110,7 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     private Failure failure(String path, String why) {
-        return failures.of(path, why, bridge.trouble());
+        return failures.of(path, why, bridge.lastConnectError());
     }
 
     private void disconnect() {

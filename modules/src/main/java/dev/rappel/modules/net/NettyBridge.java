@@ -49,7 +49,7 @@ public final class NettyBridge implements AutoCloseable {
             new MultiThreadIoEventLoopGroup(
                     1, new DefaultThreadFactory("bridge", true), LocalIoHandler.newFactory());
     private final LocalAddress address = new LocalAddress(NettyBridge.class);
-    private final AtomicReference<Optional<Failure>> trouble =
+    private final AtomicReference<Optional<Failure>> lastConnectError =
             new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<ByteChannel>> opened =
             new AtomicReference<>(Optional.empty());
@@ -76,7 +76,7 @@ public final class NettyBridge implements AutoCloseable {
                                 new ChannelInitializer<LocalChannel>() {
                                     @Override
                                     protected void initChannel(LocalChannel channel) {
-                                        channel.pipeline().addLast(new Crossing());
+                                        channel.pipeline().addLast(new Relay());
                                     }
                                 })
                         .bind(address)
@@ -93,12 +93,12 @@ public final class NettyBridge implements AutoCloseable {
     }
 
     /** The error of the last connection attempt; empty if it succeeded. */
-    public Optional<Failure> trouble() {
-        return Objects.requireNonNull(trouble.get());
+    public Optional<Failure> lastConnectError() {
+        return Objects.requireNonNull(lastConnectError.get());
     }
 
     /** Closes the current connections after a grace period for in-flight requests. */
-    public void leave(Duration grace) {
+    public void closeConnectionsAfter(Duration grace) {
         List<Runnable> now = List.copyOf(connections);
         if (!now.isEmpty() && !group.isShuttingDown()) {
             var _ =
@@ -121,10 +121,10 @@ public final class NettyBridge implements AutoCloseable {
         Optional<ByteChannel> waiting = Objects.requireNonNull(opened.getAndSet(Optional.empty()));
         try {
             ByteChannel channel = waiting.isPresent() ? waiting.get() : dial.open();
-            trouble.set(Optional.empty());
+            lastConnectError.set(Optional.empty());
             return channel;
         } catch (Failure e) {
-            trouble.set(Optional.of(e));
+            lastConnectError.set(Optional.of(e));
             throw e;
         }
     }
@@ -138,7 +138,7 @@ public final class NettyBridge implements AutoCloseable {
     }
 
     /** Relays one connection. */
-    private final class Crossing extends ChannelInboundHandlerAdapter {
+    private final class Relay extends ChannelInboundHandlerAdapter {
         private final Runnable closer = this::leave;
         private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
         private volatile Optional<ByteChannel> remote = Optional.empty();

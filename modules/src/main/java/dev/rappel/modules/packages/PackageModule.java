@@ -63,7 +63,7 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
                     .results(
                             new DeclaredOutput(
                                     CHANGES,
-                                    new ValueType.Items(ValueType.Simple.TEXT),
+                                    new ValueType.ListType(ValueType.Simple.TEXT),
                                     "The packages that this task changed, each with its versions."));
 
     @Override
@@ -172,14 +172,14 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<PackageArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<PackageArguments> call, Act act)
             throws Failure, InterruptedException {
         awaitLock(host, call);
         StepRunner.run(host, "the packages were not changed", act.steps());
         return new ResultBuilder()
                 .put(
                         CHANGES,
-                        new Value.Items(
+                        new Value.ListValue(
                                 act.effects(PlannedPackageChanges.class)
                                         .flatMap(changed -> changed.lines().stream())
                                         .<Value>map(Value.Text::new)
@@ -245,14 +245,14 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     }
 
     @Override
-    public Value.Fields result(PackagePlan state, ModuleCall<PackageArguments> call) {
+    public Value.MapValue result(PackagePlan state, ModuleCall<PackageArguments> call) {
         return new ResultBuilder()
                 .put(
                         CHANGES,
                         ResultBuilder.field(
                                 call.done().orElseGet(ModuleCall::nothing),
                                 CHANGES,
-                                new Value.Items(List.of())))
+                                new Value.ListValue(List.of())))
                 .fields();
     }
 

@@ -19,7 +19,7 @@ final class ChannelTimeout {
      *
      * @throws SocketTimeoutException if it takes too long
      */
-    static <T> T talk(ByteChannel channel, Duration time, Callable<T> talk)
+    static <T> T call(ByteChannel channel, Duration time, Callable<T> talk)
             throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);
         Thread thread = Thread.ofVirtual().start(task);

@@ -34,10 +34,10 @@ final class JsonValues {
         if (node.isObject()) {
             SequencedMap<String, Value> fields = new LinkedHashMap<>();
             node.properties().forEach(f -> fields.put(f.getKey(), value(f.getValue())));
-            return new Value.Fields(fields);
+            return new Value.MapValue(fields);
         }
         if (node.isArray()) {
-            return new Value.Items(
+            return new Value.ListValue(
                     StreamSupport.stream(node.spliterator(), false)
                             .map(JsonValues::value)
                             .toList());
@@ -50,7 +50,7 @@ final class JsonValues {
                 return new Value.Decimal(node.doubleValue());
             }
             return node.canConvertToLong()
-                    ? new Value.Whole(node.longValue())
+                    ? new Value.Int(node.longValue())
                     : new Value.Decimal(node.doubleValue(), node.asText());
         }
         return node.isTextual() ? new Value.Text(node.textValue()) : new Value.Nothing();
@@ -63,19 +63,19 @@ final class JsonValues {
 
     private static JsonNode node(Value value) {
         return switch (value) {
-            case Value.Whole(long number, String _) -> JSON.numberNode(number);
+            case Value.Int(long number, String _) -> JSON.numberNode(number);
             case Value.Decimal decimal when decimal.isLongWhole() ->
                     JSON.numberNode(new BigInteger(decimal.written()));
             case Value.Decimal(double number, String _) -> JSON.numberNode(number);
             case Value.Bool(boolean truth, String _) -> JSON.booleanNode(truth);
             case Value.Nothing() -> JSON.nullNode();
             case Value.Secret hidden -> node(hidden.reveal());
-            case Value.Items(List<Value> items) -> {
+            case Value.ListValue(List<Value> items) -> {
                 ArrayNode list = JSON.arrayNode();
                 items.forEach(i -> list.add(node(i)));
                 yield list;
             }
-            case Value.Fields(var fields) -> {
+            case Value.MapValue(var fields) -> {
                 ObjectNode object = JSON.objectNode();
                 fields.forEach((name, field) -> object.set(name, node(field)));
                 yield object;

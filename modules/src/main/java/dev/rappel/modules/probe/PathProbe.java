@@ -20,7 +20,7 @@ final class PathProbe {
      * The number of polls per script run, about one second's worth, so that progress can be
      * reported in between.
      */
-    static final int LOOKS = 20;
+    static final int MAX_POLLS = 20;
 
     /**
      * Polls a path. $1 path, $2 whether the content matters, $3 the previous stamp, $4 the maximum
@@ -64,7 +64,7 @@ final class PathProbe {
                 new Value.Text(args.path().orElseThrow()),
                 new Value.Text(args.searchRegex().isPresent() ? "yes" : "no"),
                 new Value.Text(before),
-                new Value.Whole(polls));
+                new Value.Int(polls));
     }
 
     static ProbeResult read(WaitForArguments args, ScriptResult reply) throws Failure {

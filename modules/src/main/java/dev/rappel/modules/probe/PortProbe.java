@@ -20,7 +20,7 @@ final class PortProbe {
     private PortProbe() {}
 
     /** Probes the port once, taking at most {@code limit}. */
-    static ProbeResult look(HostAccess host, WaitForArguments args, Duration limit)
+    static ProbeResult probe(HostAccess host, WaitForArguments args, Duration limit)
             throws Failure, InterruptedException {
         boolean wanted = args.state().wanted();
         ByteChannel channel;
@@ -50,7 +50,7 @@ final class PortProbe {
         String end = "and then nothing more";
         try {
             boolean found =
-                    ChannelTimeout.talk(
+                    ChannelTimeout.call(
                             channel,
                             limit,
                             () -> {

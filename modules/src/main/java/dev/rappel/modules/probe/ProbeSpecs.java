@@ -52,7 +52,7 @@ public final class ProbeSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "status", ValueType.Simple.WHOLE, "The HTTP status."),
+                                    "status", ValueType.Simple.INT, "The HTTP status."),
                             new DeclaredOutput(
                                     "content",
                                     ValueType.Simple.TEXT,

@@ -44,9 +44,9 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
     /**
      * An HTTP request.
      *
-     * @param enough the statuses that count as final, even if they are redirects
+     * @param acceptedStatuses the statuses that count as final, even if they are redirects
      */
-    record Request(String method, Map<String, String> headers, String body, Set<Integer> enough) {}
+    record Request(String method, Map<String, String> headers, String body, Set<Integer> acceptedStatuses) {}
 
     /** A response and the URL it came from after redirects. */
     record Answered(RequestTarget target, HttpReply answer) {}
@@ -57,7 +57,7 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
      * @throws IOException with a user-facing message if there is no complete response in time
      * @throws Failure if the host cannot connect to the server
      */
-    Answered ask(RequestTarget first, Request request)
+    Answered send(RequestTarget first, Request request)
             throws Failure, IOException, InterruptedException {
         Countdown time = new Countdown(timeout);
         RequestTarget target = first;
@@ -68,7 +68,7 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
             String location = answer.header("location").orElse("");
             if (!follows
                     || !REDIRECT_STATUSES.contains(answer.status())
-                    || request.enough().contains(answer.status())
+                    || request.acceptedStatuses().contains(answer.status())
                     || location.isEmpty()) {
                 return new Answered(target, answer);
             }
@@ -97,7 +97,7 @@ record RedirectFollower(HostAccess host, Tls tls, Duration timeout) {
             throws Failure, IOException, InterruptedException {
         TlsSettings client = target.tls() ? tls.client() : null;
         ByteChannel raw = host.connect(target.host(), target.port(), left(time));
-        return ChannelTimeout.talk(
+        return ChannelTimeout.call(
                 raw,
                 left(time),
                 () -> {

@@ -96,7 +96,7 @@ public record UriArguments(
     }
 
     /** Whether the method is safe (read-only) as defined by HTTP. */
-    boolean asks() {
+    boolean isReadOnly() {
         return method.equals("GET") || method.equals("HEAD") || method.equals("OPTIONS");
     }
 

@@ -35,26 +35,26 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
         if (call.done().isPresent()) {
             return new ObservationMethod.Known<>(UriResult.given(call.done().get()));
         }
-        if (!call.args().asks()) {
+        if (!call.args().isReadOnly()) {
             return new ObservationMethod.Known<>(
-                    UriResult.silent(call.args().url(), "not sent yet", Duration.ZERO));
+                    UriResult.noResponse(call.args().url(), "not sent yet", Duration.ZERO));
         }
         return new ObservationMethod.Direct<>(host -> ask(host, call));
     }
 
     @Override
     public boolean seesAnything(ModuleCall<UriArguments> call) {
-        return call.args().asks();
+        return call.args().isReadOnly();
     }
 
     @Override
     public boolean mayChangeHost(ModuleCall<UriArguments> call) {
-        return !call.args().asks();
+        return !call.args().isReadOnly();
     }
 
     @Override
     public boolean changesAnything(ModuleCall<UriArguments> call, List<Act> acts) {
-        return !call.args().asks();
+        return !call.args().isReadOnly();
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
             return new Change.None<>();
         }
         Act act =
-                args.asks()
+                args.isReadOnly()
                         ? Act.quiet(Act.Kind.CHECK, subject(call), "returns " + wanted(args))
                         : Act.quiet(Act.Kind.CHANGE, subject(call), args.method());
         UriResult expected =
@@ -75,7 +75,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<UriArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<UriArguments> call, Act act)
             throws Failure, InterruptedException {
         UriResult response = ask(host, call);
         if (call.args().statusCode().contains(response.status())) {
@@ -111,15 +111,15 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
             RedirectFollower client =
                     new RedirectFollower(
                             host, () -> UriTls.of(call), Duration.ofSeconds(args.timeout()));
-            RedirectFollower.Answered answered = client.ask(RequestTarget.of(args.url()), request);
+            RedirectFollower.Answered answered = client.send(RequestTarget.of(args.url()), request);
             return UriResult.answered(answered, args, time.elapsed());
         } catch (IOException e) {
-            return UriResult.silent(args.url(), String.valueOf(e.getMessage()), time.elapsed());
+            return UriResult.noResponse(args.url(), String.valueOf(e.getMessage()), time.elapsed());
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.FAILED) {
                 throw failure;
             }
-            return UriResult.silent(args.url(), failure.getMessage(), time.elapsed());
+            return UriResult.noResponse(args.url(), failure.getMessage(), time.elapsed());
         }
     }
 
@@ -148,7 +148,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     @Override
     public Undo undo(
             UriResult before, ModuleCall<UriArguments> call, Change.Some<UriResult> change) {
-        return call.args().asks()
+        return call.args().isReadOnly()
                 ? new Undo.Nothing()
                 : new Undo.Impossible(
                         "the effects of a "
@@ -157,7 +157,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
     }
 
     @Override
-    public Value.Fields result(UriResult state, ModuleCall<UriArguments> call) {
+    public Value.MapValue result(UriResult state, ModuleCall<UriArguments> call) {
         return state.result();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param shown the first lines of the body, shown if the status is unexpected
  */
 public record UriResult(
-        int status, Value.Fields result, Optional<String> trouble, List<String> shown) {
+        int status, Value.MapValue result, Optional<String> trouble, List<String> shown) {
     private static final int LINES = 8;
     private static final int WIDTH = 200;
 
@@ -49,7 +49,7 @@ public record UriResult(
         return line.length() <= WIDTH ? line : line.substring(0, WIDTH) + " …";
     }
 
-    static UriResult silent(String url, String trouble, Duration took) {
+    static UriResult noResponse(String url, String trouble, Duration took) {
         return new UriResult(
                 -1,
                 result(-1, "", new Value.Nothing(), url, took),
@@ -60,13 +60,13 @@ public record UriResult(
     /**
      * Restores the result of the request that this task already sent, so that it is not repeated.
      */
-    static UriResult given(Value.Fields result) {
+    static UriResult given(Value.MapValue result) {
         long status =
-                result.fields().get("status") instanceof Value.Whole whole ? whole.number() : -1;
+                result.fields().get("status") instanceof Value.Int whole ? whole.number() : -1;
         return new UriResult((int) status, result, Optional.empty(), List.of());
     }
 
-    private static Value.Fields result(
+    private static Value.MapValue result(
             int status, String content, Value json, String url, Duration took) {
         return new ResultBuilder()
                 .put("status", status)

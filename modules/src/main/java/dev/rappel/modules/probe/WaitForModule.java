@@ -25,10 +25,10 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     /**
      * The state of the wait.
      *
-     * @param so whether the condition is met
+     * @param satisfied whether the condition is met
      * @param outcome the result of this task's wait; empty before it has run
      */
-    public record Waited(boolean so, Optional<Value.Fields> outcome) {}
+    public record Waited(boolean satisfied, Optional<Value.MapValue> outcome) {}
 
     @Override
     public ModuleSpec<WaitForArguments> spec() {
@@ -41,11 +41,11 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         if (args.port().isPresent()) {
             Duration limit = Duration.ofSeconds(args.connectTimeout());
             return new ObservationMethod.Direct<>(
-                    host -> new Waited(PortProbe.look(host, args, limit).so(), call.done()));
+                    host -> new Waited(PortProbe.probe(host, args, limit).satisfied(), call.done()));
         }
         return new ObservationMethod.Scripted<>(
                 PathProbe.script(args, "", 1),
-                reply -> new Waited(PathProbe.read(args, reply).so(), call.done()));
+                reply -> new Waited(PathProbe.read(args, reply).satisfied(), call.done()));
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     @Override
     public Change<Waited> diff(Waited state, ModuleCall<WaitForArguments> call) {
         boolean delayed = call.args().delay() == 0 || state.outcome().isPresent();
-        if (state.so() && delayed) {
+        if (state.satisfied() && delayed) {
             return new Change.None<>();
         }
         return new Change.Some<>(
@@ -66,7 +66,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<WaitForArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<WaitForArguments> call, Act act)
             throws Failure, InterruptedException {
         WaitForArguments args = call.args();
         Countdown time = new Countdown(Duration.ofSeconds(args.timeout()));
@@ -79,7 +79,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         while (true) {
 
             ProbeResult probe = look(host, args, before, time.remaining());
-            if (probe.so()) {
+            if (probe.satisfied()) {
                 return outcome(args, time.elapsed());
             }
             Duration used = time.elapsed();
@@ -118,9 +118,9 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
             Duration one = Duration.ofSeconds(args.connectTimeout());
             Duration least = Duration.ofMillis(100);
             Duration limit = left.compareTo(one) < 0 ? left : one;
-            return PortProbe.look(host, args, limit.compareTo(least) < 0 ? least : limit);
+            return PortProbe.probe(host, args, limit.compareTo(least) < 0 ? least : limit);
         }
-        int polls = Math.clamp(left.dividedBy(Duration.ofMillis(50)), 1, PathProbe.LOOKS);
+        int polls = Math.clamp(left.dividedBy(Duration.ofMillis(50)), 1, PathProbe.MAX_POLLS);
         return PathProbe.read(args, host.run(PathProbe.script(args, before, polls)));
     }
 
@@ -145,7 +145,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
         return wanted ? "exists" : "does not exist";
     }
 
-    private static Value.Fields outcome(WaitForArguments args, Duration took) {
+    private static Value.MapValue outcome(WaitForArguments args, Duration took) {
         return new ResultBuilder()
                 .seconds("elapsed", took)
                 .put("state", args.state().name().toLowerCase(Locale.ROOT))
@@ -153,7 +153,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     }
 
     @Override
-    public Value.Fields result(Waited state, ModuleCall<WaitForArguments> call) {
+    public Value.MapValue result(Waited state, ModuleCall<WaitForArguments> call) {
         return state.outcome().orElseGet(() -> outcome(call.args(), Duration.ZERO));
     }
 }

@@ -74,7 +74,7 @@ final class DaemonReload {
         }
         Act act =
                 Act.quiet(
-                        state.unread() ? Act.Kind.CHANGE : Act.Kind.CHECK,
+                        state.needsDaemonReload() ? Act.Kind.CHANGE : Act.Kind.CHECK,
                         SUBJECT,
                         UnitAction.DAEMON_RELOAD.word(),
                         RELOAD);

@@ -62,7 +62,7 @@ public final class DependentUnits {
      *
      * @param dependents lines as printed by {@code dependents}
      */
-    public static String words(Collection<String> dependents) {
+    public static String describe(Collection<String> dependents) {
         return dependents.isEmpty()
                 ? ""
                 : ", and with it "

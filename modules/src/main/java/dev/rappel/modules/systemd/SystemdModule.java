@@ -112,7 +112,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                 state = UnitChangePlanner.after(state, act);
             } else if (PlannedUnitState.runsAfter(List.of(act), path).equals(Optional.of(false))) {
                 state = state.without(path);
-            } else if (!state.unread()
+            } else if (!state.needsDaemonReload()
                     && (UnitFileMatcher.isFile(path, state.get("Triggers"))
                             || UnitFileMatcher.isDropIn(path, state.get("Triggers")))) {
                 state = state.with("NeedDaemonReload", "triggered");
@@ -151,7 +151,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
      */
     @Override
     public boolean changesAnything(ModuleCall<SystemdArguments> call, List<Act> acts) {
-        return acts.stream().anyMatch(UnitChangePlanner::isAboutWhatRuns);
+        return acts.stream().anyMatch(UnitChangePlanner::affectsProcess);
     }
 
     @Override
@@ -162,7 +162,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<SystemdArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<SystemdArguments> call, Act act)
             throws Failure, InterruptedException {
         Countdown time = Countdown.stopwatch();
         StepRunner.run(
@@ -252,7 +252,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     @Override
-    public Value.Fields result(UnitState state, ModuleCall<SystemdArguments> call) {
+    public Value.MapValue result(UnitState state, ModuleCall<SystemdArguments> call) {
         String pid = state.get("MainPID");
         ResultBuilder status = new ResultBuilder();
         SystemdSpec.PROPERTIES.forEach(name -> status.put(name, state.get(name)));
@@ -273,7 +273,7 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
     }
 
     /** The result fields that are unknown until the unit has started. */
-    static Set<String> later() {
+    static Set<String> unknownUntilStarted() {
         return Set.of("main_pid", "sub_state", "status");
     }
 }

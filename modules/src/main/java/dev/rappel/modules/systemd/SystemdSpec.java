@@ -26,7 +26,7 @@ public final class SystemdSpec {
     private static ValueType status() {
         SequencedMap<String, ValueType> fields = new LinkedHashMap<>();
         PROPERTIES.forEach(name -> fields.put(name, ValueType.Simple.TEXT));
-        return new ValueType.Fields(fields, false);
+        return new ValueType.MapType(fields, false);
     }
 
     private static final DeclaredOutput[] RESULT = {
@@ -35,7 +35,7 @@ public final class SystemdSpec {
         new DeclaredOutput("sub_state", ValueType.Simple.TEXT, "systemd's SubState."),
         new DeclaredOutput(
                 "main_pid",
-                ValueType.Simple.WHOLE,
+                ValueType.Simple.INT,
                 "The PID of the main process; 0 if there is none."),
         new DeclaredOutput("enabled", ValueType.Simple.BOOL, "Whether the unit starts at boot."),
         new DeclaredOutput("restarted", ValueType.Simple.BOOL, "Whether this task restarted it."),

@@ -154,7 +154,7 @@ final class UnitChangePlanner {
                     "stop " + by + " in an earlier task",
                     Change.Lifted.BY_ACTS);
         }
-        boolean daemonReload = dropIns || state.unread();
+        boolean daemonReload = dropIns || state.needsDaemonReload();
         boolean reload =
                 args.wants(SystemdArguments.State.RELOADED)
                         && state.active()
@@ -181,7 +181,7 @@ final class UnitChangePlanner {
             acts.add(disrupting(state, UnitAction.RESTART, Disruption.Extent.TEMPORARY));
         } else if (start) {
             acts.add(
-                    act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ASK)
+                    act(Act.Kind.CHANGE, state, UnitAction.START, UnitScripts.ENQUEUE_JOB)
                             .declaring(
                                     List.of(
                                             new ServiceStart(new Disruption.Unit(state.unit())),
@@ -202,7 +202,7 @@ final class UnitChangePlanner {
             expected = after(expected, act);
         }
         return new Change.Some<>(
-                acts, expected, restart || start ? SystemdModule.later() : Set.of());
+                acts, expected, restart || start ? SystemdModule.unknownUntilStarted() : Set.of());
     }
 
     /**
@@ -223,12 +223,12 @@ final class UnitChangePlanner {
                 .isPresent();
     }
 
-    private static boolean stopped(Value.Fields done) {
+    private static boolean stopped(Value.MapValue done) {
         return done.fields().containsKey(STOPPED);
     }
 
     /** Whether the act starts, restarts, reloads or stops a unit. */
-    static boolean isAboutWhatRuns(Act act) {
+    static boolean affectsProcess(Act act) {
         return UnitAction.of(act).filter(UnitAction::isAboutProcess).isPresent();
     }
 
@@ -306,12 +306,12 @@ final class UnitChangePlanner {
         return new Act(
                         Act.Kind.INTERRUPT,
                         state.unit(),
-                        verb.word() + DependentUnits.words(state.dependents()),
+                        verb.word() + DependentUnits.describe(state.dependents()),
                         Optional.empty(),
                         true,
                         List.of(
                                 run(
-                                        UnitScripts.ASK,
+                                        UnitScripts.ENQUEUE_JOB,
                                         new Value.Text(state.unit()),
                                         new Value.Text(verb.word()))))
                 .having(

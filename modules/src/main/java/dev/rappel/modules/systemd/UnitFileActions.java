@@ -36,7 +36,7 @@ final class UnitFileActions {
                     """;
 
     /** Restores the recorded links. $1 unit, $2 the action to roll back. */
-    static final String BACK =
+    static final String ROLL_BACK =
             COMMON
                     + """
                     [ -e "$note" ] || exit 0

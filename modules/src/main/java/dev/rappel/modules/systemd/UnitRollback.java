@@ -34,7 +34,7 @@ final class UnitRollback {
             Optional<UnitAction> linked = UnitAction.of(act).filter(UnitAction::isAboutLinks);
             if (linked.isPresent()) {
                 Value word = new Value.Text(linked.get().word());
-                steps.add(UnitChangePlanner.run(UnitFileActions.BACK, unit, word));
+                steps.add(UnitChangePlanner.run(UnitFileActions.ROLL_BACK, unit, word));
                 cleanup.add(UnitChangePlanner.run(UnitFileActions.FORGET, unit, word));
             } else if (act.difference().isPresent()) {
                 String path = act.subject();
@@ -59,13 +59,13 @@ final class UnitRollback {
             return new Undo.Steps(steps, List.of(UnitReload.undo(before, call.args())), cleanup);
         }
         boolean runs =
-                !before.working()
-                        && change.acts().stream().anyMatch(UnitChangePlanner::isAboutWhatRuns);
+                !before.isRunningOneshot()
+                        && change.acts().stream().anyMatch(UnitChangePlanner::affectsProcess);
         Step then =
                 runs
                         ? new Step.Run(
                                 new Script(
-                                        UnitScripts.AS_BEFORE,
+                                        UnitScripts.RESTORE_RUN_STATE,
                                         List.of(
                                                 unit,
                                                 new Value.Text(invocationId(before)),

@@ -70,7 +70,7 @@ final class UnitScripts {
             """;
 
     /** Enqueues a job without waiting for it. $1 unit, $2 start, restart or stop. */
-    static final String ASK =
+    static final String ENQUEUE_JOB =
             "# Starts or stops a unit\n"
                     + UnitQuery.COMMON
                     + DEPENDENTS
@@ -205,7 +205,7 @@ final class UnitScripts {
      * unit that this run installed has already been removed, so it can be stopped only while it is
      * running.
      */
-    static final String AS_BEFORE =
+    static final String RESTORE_RUN_STATE =
             "# Brings a unit back to how it ran\n"
                     + UnitQuery.COMMON
                     + DEPENDENTS

@@ -28,7 +28,7 @@ public record UnitState(
      * The prefix of properties that map a resolved path to the name under which the unit uses the
      * file.
      */
-    static final String WAY = "way:";
+    static final String RESOLVED_PATH_PREFIX = "way:";
 
     /** The prefix of properties that map a dependent unit to the directive that binds it. */
     private static final String WITH = "with:";
@@ -53,7 +53,7 @@ public record UnitState(
      * if the unit does not use it.
      */
     String named(Act act) {
-        return properties.getOrDefault(WAY + act.place(), act.subject());
+        return properties.getOrDefault(RESOLVED_PATH_PREFIX + act.place(), act.subject());
     }
 
     /**
@@ -94,13 +94,13 @@ public record UnitState(
     boolean starting() {
         return get("ActiveState").equals("activating")
                 && !get("SubState").startsWith("auto-restart")
-                && !working();
+                && !isRunningOneshot();
     }
 
     /**
      * Whether it is a running oneshot, such as a backup, which must not be interrupted or repeated.
      */
-    boolean working() {
+    boolean isRunningOneshot() {
         return get("ActiveState").equals("activating") && get("Type").equals("oneshot");
     }
 
@@ -136,7 +136,7 @@ public record UnitState(
     }
 
     /** Whether the unit, or a unit that it triggers, needs a daemon-reload. */
-    boolean unread() {
+    boolean needsDaemonReload() {
         return List.of("yes", "triggered").contains(get("NeedDaemonReload"));
     }
 

@@ -53,8 +53,8 @@ final class UnitStateReader {
                                 Base64.getDecoder().decode(line.getValue()),
                                 StandardCharsets.UTF_8));
             } else {
-                if (line.getKey().startsWith(UnitState.WAY)) {
-                    files.add(line.getKey().substring(UnitState.WAY.length()));
+                if (line.getKey().startsWith(UnitState.RESOLVED_PATH_PREFIX)) {
+                    files.add(line.getKey().substring(UnitState.RESOLVED_PATH_PREFIX.length()));
                 }
                 properties.put(line.getKey(), line.getValue());
             }

@@ -146,7 +146,7 @@ final class UnitWatch {
     /** Fails if systemd skipped starting the unit. */
     private static void checkStarted(HostAccess host, String unit, Duration elapsed)
             throws Failure, InterruptedException {
-        Value since = new Value.Whole(elapsed.toSeconds() + 2);
+        Value since = new Value.Int(elapsed.toSeconds() + 2);
         String reason =
                 host.run(
                                 Script.of(
@@ -216,7 +216,7 @@ final class UnitWatch {
                                 UnitScripts.JOURNAL,
                                 POLL_TIMEOUT,
                                 new Value.Text(unit),
-                                new Value.Whole(elapsed.toSeconds() + 2)))
+                                new Value.Int(elapsed.toSeconds() + 2)))
                 .lastLines();
     }
 }

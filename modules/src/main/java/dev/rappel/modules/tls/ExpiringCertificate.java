@@ -14,9 +14,9 @@ import java.util.Optional;
  * @param file its file, for messages
  * @param subject its subject name
  * @param end its expiry time
- * @param hasEnded whether it has expired
+ * @param hasExpired whether it has expired
  */
-public record ExpiringCertificate(String file, String subject, Instant end, boolean hasEnded) {
+public record ExpiringCertificate(String file, String subject, Instant end, boolean hasExpired) {
     /**
      * Returns the certificate in the file that expires first, if it does so within the given
      * period. Ignores one that is superseded by a later certificate with the same subject, as in a
@@ -49,6 +49,6 @@ public record ExpiringCertificate(String file, String subject, Instant end, bool
 
     @Override
     public String toString() {
-        return file + (hasEnded ? " expired at " : " expires at ") + end + " (" + subject + ")";
+        return file + (hasExpired ? " expired at " : " expires at ") + end + " (" + subject + ")";
     }
 }

@@ -84,7 +84,7 @@ public final class TlsSettings {
     private static TrustManager[] trust(List<X509Certificate> trusted, boolean verifiesServer)
             throws GeneralSecurityException, IOException {
         if (!verifiesServer) {
-            return new TrustManager[] {new Anybody()};
+            return new TrustManager[] {new TrustAllManager()};
         }
         KeyStore store = null;
         if (!trusted.isEmpty()) {
@@ -116,7 +116,7 @@ public final class TlsSettings {
     }
 
     /** Trusts every server, for {@code validate_certs: false}. */
-    private static final class Anybody extends X509ExtendedTrustManager {
+    private static final class TrustAllManager extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
 

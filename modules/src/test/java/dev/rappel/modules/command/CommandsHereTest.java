@@ -31,7 +31,7 @@ class CommandsHereTest {
                 CommandArguments.class, yaml.replace("HERE", folder.toString()), secret);
     }
 
-    private static String text(Value.Fields result, String name) {
+    private static String text(Value.MapValue result, String name) {
         return result.fields().get(name) instanceof Value.Scalar s ? s.written() : "";
     }
 

@@ -59,7 +59,7 @@ final class AvailabilityIT {
                         "etcd2-watched",
                         ClusterSpec.of(3, new EtcdVersion(3, 7, 1))
                                 .tls(TlsMode.mutual(KeyFormat.SEC1)));
-        cluster.lab().needCluster().settle(Duration.ofSeconds(60));
+        cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 
     @AfterAll
@@ -76,7 +76,7 @@ final class AvailabilityIT {
         Change<AvailabilityModule.State> change =
                 module.diff(new AvailabilityModule.State(false), call);
         assertThat(change).isInstanceOf(Change.Some.class);
-        Value.Fields given =
+        Value.MapValue given =
                 module.act(
                         first,
                         call,
@@ -91,17 +91,17 @@ final class AvailabilityIT {
             prober.phase(host.name(), "Restarted", "etcd.start", true);
             assertThat(shell(host, "systemctl stop etcd && sleep 1 && systemctl start etcd"))
                     .isZero();
-            cluster.lab().needCluster().settle(Duration.ofSeconds(60));
+            cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
         }
         HostAccess replaced = cluster.hosts().getLast();
         assertThat(shell(replaced, REPLACED)).isZero();
         Thread.sleep(3_000); // the probe reconnects within two seconds
-        try (EtcdClient otherCluster = MemberConnector.own(replaced, MemberAccess.OF_MEMBERS)) {
+        try (EtcdClient otherCluster = MemberConnector.openUncached(replaced, MemberAccess.DEFAULTS)) {
             assertThat(otherCluster.countKeys())
                     .as("writes of the probe to another cluster")
                     .isZero();
         }
-        Value.Fields result = prober.end();
+        Value.MapValue result = prober.end();
         List<String> summary = prober.summary();
         System.out.println(prober.line());
         summary.forEach(System.out::println);
@@ -110,8 +110,8 @@ final class AvailabilityIT {
         assertThat(summary).anyMatch(line -> line.startsWith("Quiet "));
         assertThat(number(result, "errors")).isLessThan(5); // the leader is restarted too
         assertThat(number(result, "elections")).isBetween(1L, 3L); // the leader was stopped too
-        Value.Fields members =
-                (Value.Fields)
+        Value.MapValue members =
+                (Value.MapValue)
                         Objects.requireNonNull(result.fields().get("longest_gap_of_members_ms"));
         for (HostAccess host : cluster.hosts()) {
             assertThat(number(members, host.name())).isGreaterThan(1_000);
@@ -178,8 +178,8 @@ final class AvailabilityIT {
         return host.run(Script.of(line, Duration.ofMinutes(1))).status();
     }
 
-    private static long number(Value.Fields fields, String name) {
-        return ((Value.Whole) Objects.requireNonNull(fields.fields().get(name))).number();
+    private static long number(Value.MapValue fields, String name) {
+        return ((Value.Int) Objects.requireNonNull(fields.fields().get(name))).number();
     }
 
     private static AvailabilityArguments arguments() {
@@ -188,6 +188,6 @@ final class AvailabilityIT {
                 Duration.ofMillis(25),
                 true,
                 "rappel/availability",
-                MemberAccess.OF_MEMBERS);
+                MemberAccess.DEFAULTS);
     }
 }

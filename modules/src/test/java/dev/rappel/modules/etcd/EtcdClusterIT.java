@@ -78,7 +78,7 @@ final class EtcdClusterIT {
                         "etcdrpc-look",
                         ClusterSpec.of(3, new EtcdVersion(3, 7, 1))
                                 .tls(TlsMode.mutual(KeyFormat.SEC1)));
-        cluster.lab().needCluster().settle(Duration.ofMinutes(2));
+        cluster.lab().requireCluster().settle(Duration.ofMinutes(2));
     }
 
     @AfterAll
@@ -89,7 +89,7 @@ final class EtcdClusterIT {
     @Test
     @Order(1)
     void every_member_is_found_on_its_host_by_its_own_configuration() throws Exception {
-        ClusterState state = ClusterQuery.at(first(), MemberAccess.OF_MEMBERS);
+        ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
         assertThat(state.silent()).isEmpty();
         assertThat(ClusterHealthCheck.findings(state)).isEmpty();
         assertThat(state.listed()).hasSize(3);
@@ -106,18 +106,18 @@ final class EtcdClusterIT {
     @Test
     @Order(2)
     void calls_without_generated_stubs_work() throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
-            assertThat(rpc.account()).isEqualTo(AuthStatus.OFF);
-            rpc.downgrade(DowngradeAction.VALIDATE, "3.6", EtcdClient.CALL);
+        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+            assertThat(rpc.authStatus()).isEqualTo(AuthStatus.OFF);
+            rpc.downgrade(DowngradeAction.VALIDATE, "3.6", EtcdClient.CALL_TIMEOUT);
             assertThatThrownBy(
-                            () -> rpc.downgrade(DowngradeAction.VALIDATE, "3.4", EtcdClient.CALL))
+                            () -> rpc.downgrade(DowngradeAction.VALIDATE, "3.4", EtcdClient.CALL_TIMEOUT))
                     .isInstanceOfSatisfying(
                             Failure.class,
                             f -> assertThat(f.why()).contains("invalid downgrade target version"));
-            long revision = rpc.put("a key", "a value", EtcdClient.CALL);
-            assertThat(rpc.linearizableRead(EtcdClient.CALL)).isEqualTo(revision);
+            long revision = rpc.put("a key", "a value", EtcdClient.CALL_TIMEOUT);
+            assertThat(rpc.linearizableRead(EtcdClient.CALL_TIMEOUT)).isEqualTo(revision);
             assertThat(rpc.countKeys()).isEqualTo(1);
-            assertThat(rpc.hash(revision, EtcdClient.CALL).revision()).isEqualTo(revision);
+            assertThat(rpc.hash(revision, EtcdClient.CALL_TIMEOUT).revision()).isEqualTo(revision);
         }
     }
 
@@ -147,7 +147,7 @@ final class EtcdClusterIT {
     @Test
     @Order(4)
     void the_guard_allows_a_follower_but_not_the_leader_or_a_second_member() throws Exception {
-        ClusterState state = ClusterQuery.at(first(), MemberAccess.OF_MEMBERS);
+        ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
         String leader = state.leader().map(MemberReport::host).orElseThrow();
         HostAccess follower =
                 cluster.hosts().stream()
@@ -159,19 +159,19 @@ final class EtcdClusterIT {
                         .filter(h -> !h.name().equals(leader) && !h.name().equals(follower.name()))
                         .findFirst()
                         .orElseThrow();
-        assertThat(QuorumGuard.verdict(follower, MemberAccess.OF_MEMBERS))
+        assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS))
                 .isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(QuorumGuard.judge(state, leader)).isInstanceOf(GuardVerdict.Denied.class);
         cluster.machine(third.name()).exec("systemctl stop etcd");
         try {
-            assertThat(QuorumGuard.verdict(follower, MemberAccess.OF_MEMBERS))
+            assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS))
                     .isInstanceOfSatisfying(
                             GuardVerdict.Denied.class,
                             denied -> assertThat(denied.why()).contains(third.name()));
             assertThat(
                             ClusterProblem.seen(
                                     ClusterHealthCheck.findings(
-                                            ClusterQuery.at(follower, MemberAccess.OF_MEMBERS))))
+                                            ClusterQuery.at(follower, MemberAccess.DEFAULTS))))
                     .contains(third.name() + ": etcd is not running on " + third.name());
         } finally {
             cluster.machine(third.name()).exec("systemctl start etcd");
@@ -181,17 +181,17 @@ final class EtcdClusterIT {
     @Test
     @Order(5)
     void a_connection_is_valid_only_until_the_member_restarts() throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
+        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
             var _ = rpc.status();
-            assertThat(rpc.stands()).isTrue();
+            assertThat(rpc.isOriginalConnection()).isTrue();
             cluster.machine(first().name()).exec("systemctl restart etcd");
-            rpc.hurry();
+            rpc.resetBackoff();
             var _ = rpc.status();
-            assertThat(rpc.stands()).isFalse();
+            assertThat(rpc.isOriginalConnection()).isFalse();
         }
-        try (EtcdClient reconnected = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
+        try (EtcdClient reconnected = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
             var _ = reconnected.status();
-            assertThat(reconnected.stands()).isTrue();
+            assertThat(reconnected.isOriginalConnection()).isTrue();
         }
     }
 
@@ -199,10 +199,10 @@ final class EtcdClusterIT {
     @Test
     @Order(6)
     void data_is_compared_even_without_writes_since_a_compaction() throws Exception {
-        LabCluster etcd = cluster.lab().needCluster();
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
-            rpc.put("a key", "again", EtcdClient.CALL);
-            long newest = rpc.put("a key", "and again", EtcdClient.CALL);
+        LabCluster etcd = cluster.lab().requireCluster();
+        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+            rpc.put("a key", "again", EtcdClient.CALL_TIMEOUT);
+            long newest = rpc.put("a key", "and again", EtcdClient.CALL_TIMEOUT);
             assertThat(etcd.etcdctl("compaction", "--physical", Long.toString(newest)).ok())
                     .isTrue();
         }
@@ -210,8 +210,8 @@ final class EtcdClusterIT {
         etcd.settle(Duration.ofMinutes(2));
         DataComparison.compare(
                 first(),
-                MemberAccess.OF_MEMBERS,
-                ClusterQuery.at(first(), MemberAccess.OF_MEMBERS),
+                MemberAccess.DEFAULTS,
+                ClusterQuery.at(first(), MemberAccess.DEFAULTS),
                 Duration.ofSeconds(30));
     }
 
@@ -223,7 +223,7 @@ final class EtcdClusterIT {
         LabFaults faults = new LabFaults(cluster.lab());
         LabFault cut = LabFault.of("cut-peers", Optional.empty());
         String leader =
-                ClusterQuery.at(first(), MemberAccess.OF_MEMBERS)
+                ClusterQuery.at(first(), MemberAccess.DEFAULTS)
                         .leader()
                         .map(MemberReport::host)
                         .orElseThrow();
@@ -231,12 +231,12 @@ final class EtcdClusterIT {
         ModuleCall<HealthArguments> call =
                 ModuleCall.of(
                         new HealthArguments(
-                                Duration.ZERO, false, false, false, MemberAccess.OF_MEMBERS));
+                                Duration.ZERO, false, false, false, MemberAccess.DEFAULTS));
         faults.inject(leader, cut);
         try {
-            while (ClusterQuery.at(first(), MemberAccess.OF_MEMBERS)
+            while (ClusterQuery.at(first(), MemberAccess.DEFAULTS)
                     .on(leader)
-                    .filter(MemberReport.Answered::well)
+                    .filter(MemberReport.Answered::isHealthy)
                     .isPresent()) {
                 first().pause(Duration.ofMillis(100));
             }

@@ -61,7 +61,7 @@ final class EtcdModulesIT {
                         "etcdrpc-modules",
                         ClusterSpec.of(3, new EtcdVersion(3, 7, 1))
                                 .tls(TlsMode.mutual(KeyFormat.PKCS1)));
-        cluster.lab().needCluster().settle(Duration.ofSeconds(60));
+        cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 
     @AfterAll
@@ -102,7 +102,7 @@ final class EtcdModulesIT {
         MemberFactsModule member = new MemberFactsModule();
         int leaders = 0;
         for (HostAccess host : cluster.hosts()) {
-            Value.Fields facts =
+            Value.MapValue facts =
                     member.facts(observe(member, host, ModuleCall.of(memberArguments())));
             assertThat(facts.fields().keySet())
                     .containsExactlyInAnyOrderElementsOf(
@@ -125,7 +125,7 @@ final class EtcdModulesIT {
                         1,
                         Duration.ofMinutes(1),
                         Duration.ofMinutes(1),
-                        MemberAccess.OF_MEMBERS);
+                        MemberAccess.DEFAULTS);
         assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
         Thread.sleep(1100); // file names have seconds
         assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
@@ -166,7 +166,7 @@ final class EtcdModulesIT {
         DowngradeModule module = new DowngradeModule();
         DowngradeArguments enabled = downgrade(DowngradeArguments.State.ENABLED, "3.6");
         assertThat(converge(module, first(), enabled)).isTrue();
-        ClusterState state = ClusterQuery.at(first(), MemberAccess.OF_MEMBERS);
+        ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
         assertThat(state.answered())
                 .hasSize(3)
                 .allSatisfy(a -> assertThat(a.status().storage()).contains("3.6.0"));
@@ -174,7 +174,7 @@ final class EtcdModulesIT {
 
         DowngradeArguments cancelled = downgrade(DowngradeArguments.State.CANCELLED, "3.6");
         assertThat(converge(module, first(), cancelled)).isTrue();
-        assertThat(ClusterQuery.at(first(), MemberAccess.OF_MEMBERS).answered())
+        assertThat(ClusterQuery.at(first(), MemberAccess.DEFAULTS).answered())
                 .allSatisfy(a -> {
                     assertThat(a.clusterVersion()).isEqualTo("3.7.0");
                     assertThat(a.status().storage()).contains("3.7.0");
@@ -213,8 +213,8 @@ final class EtcdModulesIT {
     @Order(7)
     void snapshot_and_verify_fail_while_the_data_of_one_member_differs(@TempDir Path folder)
             throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.OF_MEMBERS)) {
-            rpc.put("honey", "as sweet as ever", EtcdClient.CALL);
+        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+            rpc.put("honey", "as sweet as ever", EtcdClient.CALL_TIMEOUT);
         }
         String damaged = cluster.hosts().get(1).name();
         cluster.machine(damaged)
@@ -228,7 +228,7 @@ final class EtcdModulesIT {
                         0,
                         Duration.ofMinutes(1),
                         Duration.ofMinutes(1),
-                        MemberAccess.OF_MEMBERS);
+                        MemberAccess.DEFAULTS);
         assertThatThrownBy(() -> converge(new SnapshotModule(), first(), args))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
         assertThat(folder.resolve("kept")).doesNotExist();
@@ -244,11 +244,11 @@ final class EtcdModulesIT {
                 Optional.empty(),
                 Duration.ofSeconds(3),
                 Duration.ofMinutes(1),
-                MemberAccess.OF_MEMBERS);
+                MemberAccess.DEFAULTS);
     }
 
     private static String leader() throws Exception {
-        return ClusterQuery.at(first(), MemberAccess.OF_MEMBERS)
+        return ClusterQuery.at(first(), MemberAccess.DEFAULTS)
                 .leader()
                 .map(MemberReport::host)
                 .orElseThrow();
@@ -259,16 +259,16 @@ final class EtcdModulesIT {
     }
 
     private static MemberFactsArguments memberArguments() {
-        return new MemberFactsArguments(true, MemberAccess.OF_MEMBERS);
+        return new MemberFactsArguments(true, MemberAccess.DEFAULTS);
     }
 
     private static HealthArguments healthArguments() {
         return new HealthArguments(
-                Duration.ofSeconds(5), false, false, false, MemberAccess.OF_MEMBERS);
+                Duration.ofSeconds(5), false, false, false, MemberAccess.DEFAULTS);
     }
 
     private static LeaderStepDownArguments leaderArguments() {
-        return new LeaderStepDownArguments(VersionNumber.parse("3.6.14"), MemberAccess.OF_MEMBERS);
+        return new LeaderStepDownArguments(VersionNumber.parse("3.6.14"), MemberAccess.DEFAULTS);
     }
 
     private static DowngradeArguments downgrade(DowngradeArguments.State state, String target) {
@@ -276,6 +276,6 @@ final class EtcdModulesIT {
                 VersionNumber.parse(target),
                 state,
                 Duration.ofSeconds(60),
-                MemberAccess.OF_MEMBERS);
+                MemberAccess.DEFAULTS);
     }
 }

@@ -13,7 +13,7 @@ public final class Otherwise {
 
     /** With an alarm that the first member tells. */
     public static List<MemberReport> alarmed(ClusterState state, MemberAlarm alarm) {
-        List<MemberReport> seen = new ArrayList<>(state.seen());
+        List<MemberReport> seen = new ArrayList<>(state.reports());
         MemberReport.Answered first = (MemberReport.Answered) seen.getFirst();
         seen.set(
                 0,
@@ -23,7 +23,7 @@ public final class Otherwise {
                         first.clusterVersion(),
                         first.members(),
                         List.of(alarm),
-                        first.readTrouble()));
+                        first.readFailure()));
         return seen;
     }
 

@@ -51,7 +51,7 @@ final class TestCluster {
         this.name = name;
         labs.down(name, QUIET); // what a killed run left
         lab = labs.up(LabSpec.of(name, HostOptions.standard(), spec), QUIET);
-        String config = lab.hosts().folder().sshConfig().toString();
+        String config = lab.hosts().directory().sshConfig().toString();
         links =
                 HostConnections.open(
                         lab.hosts().targets().stream()

@@ -17,7 +17,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.modules.LabAccess;
 import dev.rappel.modules.Rounds;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("modules")
 class FilesIT {
     private static final String LAB = "files-it";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final ProgressListener QUIET =
             what ->
                     new ProgressListener.Step() {

@@ -90,7 +90,7 @@ final class PathPredictionTest {
 
     @Test
     void who_is_given_a_folder_may_write_there() {
-        PathEntry roots = new PathEntry.Folder(ROOTS);
+        PathEntry roots = new PathEntry.Directory(ROOTS);
         List<Act> given = folder("/srv/app", roots, "/srv", Optional.of("deploy"), "0755");
         assertThat(mayMake("/srv/app/a", "/srv/app", List.of())).isFalse();
         assertThat(mayMake("/srv/app/a", "/srv/app", given)).isTrue();
@@ -128,7 +128,7 @@ final class PathPredictionTest {
                                 Optional.empty(),
                                 Optional.empty()));
         PathState there =
-                state("/srv/app", new PathEntry.Folder(ROOTS), "/srv", ROOT, Optional.of(DEPLOY));
+                state("/srv/app", new PathEntry.Directory(ROOTS), "/srv", ROOT, Optional.of(DEPLOY));
         assertThat(recursed(there, call, "/srv/app/f")).isInstanceOf(Change.Blocked.class);
         assertThat(recursed(there, call, "tar")).isInstanceOf(Change.Blocked.class);
         assertThat(recursed(there, call, "/srv/app2")).isInstanceOf(Change.Some.class);

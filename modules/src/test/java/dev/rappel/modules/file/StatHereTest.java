@@ -29,8 +29,8 @@ class StatHereTest {
                 Arguments.call(
                         StatArguments.class, "{path: " + folder.toRealPath() + "/" + yaml + "}");
         var state = Rounds.observe(new LocalHost(), module, call);
-        Value.Fields result = module.result(state, call);
-        return ((Value.Fields) Objects.requireNonNull(result.fields().get("stat"))).fields();
+        Value.MapValue result = module.result(state, call);
+        return ((Value.MapValue) Objects.requireNonNull(result.fields().get("stat"))).fields();
     }
 
     @Test
@@ -40,8 +40,8 @@ class StatHereTest {
         Files.createSymbolicLink(folder.resolve("link"), Path.of("a b"));
         assertThat(stat("a b"))
                 .containsEntry("isreg", new Value.Bool(true))
-                .containsEntry("size", new Value.Whole(4))
-                .containsEntry("mtime", new Value.Whole(86_400))
+                .containsEntry("size", new Value.Int(4))
+                .containsEntry("mtime", new Value.Int(86_400))
                 .containsEntry("readable", new Value.Bool(true))
                 .containsEntry("executable", new Value.Bool(false))
                 .containsEntry(
@@ -55,7 +55,7 @@ class StatHereTest {
         for (boolean checksum : new boolean[] {true, false}) {
             assertThat(stat("link, follow: true, get_checksum: " + checksum))
                     .containsEntry("isreg", new Value.Bool(true))
-                    .containsEntry("mtime", new Value.Whole(86_400));
+                    .containsEntry("mtime", new Value.Int(86_400));
         }
     }
 

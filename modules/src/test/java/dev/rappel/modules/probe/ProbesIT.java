@@ -19,7 +19,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.modules.Rounds;
 import dev.rappel.testkit.LabTest;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("modules")
 class ProbesIT {
     private static final String LAB = "probes-it";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
 
     /** One authority, a certificate of its for the server's name, and one for a client. */
@@ -103,7 +103,7 @@ class ProbesIT {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                List.of("-F", host.folder().sshConfig().toString()),
+                                List.of("-F", host.directory().sshConfig().toString()),
                                 Optional.empty())),
                 KeyPassphraseSource.NONE);
     }
@@ -263,6 +263,6 @@ class ProbesIT {
     void a_page_that_nobody_serves_has_status_minus_one() throws Exception {
         UriResult sight = Rounds.observe(access, uri, get("http://127.0.0.1:9/"));
         assertThat(sight.status()).isEqualTo(-1);
-        assertThat(sight.result().fields()).containsEntry("status", new Value.Whole(-1));
+        assertThat(sight.result().fields()).containsEntry("status", new Value.Int(-1));
     }
 }

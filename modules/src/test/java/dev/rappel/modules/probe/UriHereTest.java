@@ -151,7 +151,7 @@ class UriHereTest {
     void a_page_that_answers_as_wanted_is_asked_once_and_nothing_is_to_do() throws Exception {
         var result = result(get("/page?a=b%20c"));
         assertThat(result)
-                .containsEntry("status", new Value.Whole(200))
+                .containsEntry("status", new Value.Int(200))
                 .containsEntry("content", new Value.Text("grün\n"))
                 .containsEntry("url", new Value.Text(base + "/page?a=b%20c"));
         assertThat(asked).containsExactly("GET /page?a=b%20c word hello");
@@ -163,13 +163,13 @@ class UriHereTest {
         wanted.put("ok", new Value.Bool(true));
         wanted.put(
                 "members",
-                new Value.Items(
+                new Value.ListValue(
                         List.of(
-                                new Value.Whole(1),
+                                new Value.Int(1),
                                 new Value.Decimal(2.5),
                                 new Value.Nothing(),
                                 new Value.Text("drei"))));
-        assertThat(result(get("/json"))).containsEntry("json", new Value.Fields(wanted));
+        assertThat(result(get("/json"))).containsEntry("json", new Value.MapValue(wanted));
     }
 
     @Test
@@ -183,7 +183,7 @@ class UriHereTest {
         assertThat(result(call("HEAD", base + "/json", List.of(200), Optional.empty())))
                 .containsEntry("content", new Value.Text(""));
         assertThat(result(call("GET", base + "/none", List.of(204), Optional.empty())))
-                .containsEntry("status", new Value.Whole(204));
+                .containsEntry("status", new Value.Int(204));
     }
 
     @Test
@@ -191,7 +191,7 @@ class UriHereTest {
         assertThat(result(get("/moved")))
                 .containsEntry("url", new Value.Text(base + "/json?from=moved"));
         assertThat(result(call("GET", base + "/moved", List.of(302), Optional.empty())))
-                .containsEntry("status", new Value.Whole(302));
+                .containsEntry("status", new Value.Int(302));
         assertThat(fails(get("/round")).why()).contains("too many redirects");
     }
 
@@ -228,14 +228,14 @@ class UriHereTest {
                                 "POST",
                                 base + "/drain",
                                 List.of(200),
-                                Optional.of(new Value.Fields(fields))));
+                                Optional.of(new Value.MapValue(fields))));
         assertThat(asked)
                 .containsExactly(
                         "POST /drain {\"drain\":true,\"key\":\"hunter2\"} as application/json word"
                                 + " hello");
         assertThat(round.acts()).allMatch(a -> a.kind() == Act.Kind.CHANGE);
         assertThat(round.undo()).isInstanceOf(Undo.Impossible.class);
-        assertThat(round.result().fields()).containsEntry("status", new Value.Whole(200));
+        assertThat(round.result().fields()).containsEntry("status", new Value.Int(200));
     }
 
     @Test

@@ -23,7 +23,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.modules.Arguments;
 import dev.rappel.modules.Rounds;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 @Tag("modules")
 class SystemdIT {
     private static final String LAB = "systemd-it";
-    private static final CacheFolder CACHE = CacheFolder.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
 
     /** Runs until it is ended; what it was started with is in a file then. */
@@ -84,7 +84,7 @@ class SystemdIT {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of("-F", host.folder().sshConfig().toString()),
+                        List.of("-F", host.directory().sshConfig().toString()),
                         Optional.empty());
         links = HostConnections.open(List.of(target), KeyPassphraseSource.NONE);
         root = links.to("odd", RunAs.of("root"));

@@ -93,7 +93,7 @@ final class UnitActsTest {
         assertThat(back.then())
                 .singleElement()
                 .extracting(s -> ((Step.Run) s).script().text())
-                .isEqualTo(UnitScripts.AS_BEFORE);
+                .isEqualTo(UnitScripts.RESTORE_RUN_STATE);
     }
 
     private static String lastWord(Step step) {

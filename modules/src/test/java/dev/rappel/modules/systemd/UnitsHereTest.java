@@ -204,7 +204,7 @@ class UnitsHereTest {
         ScriptResult reply =
                 host.run(
                         Script.of(
-                                UnitScripts.ASK,
+                                UnitScripts.ENQUEUE_JOB,
                                 Duration.ofSeconds(20),
                                 new Value.Text("app.service"),
                                 new Value.Text("start")));
@@ -218,7 +218,7 @@ class UnitsHereTest {
         assertThat(
                         host.run(
                                         Script.of(
-                                                UnitScripts.ASK,
+                                                UnitScripts.ENQUEUE_JOB,
                                                 Duration.ofSeconds(20),
                                                 new Value.Text("app.service"),
                                                 new Value.Text("start")))

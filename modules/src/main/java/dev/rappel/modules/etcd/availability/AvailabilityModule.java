@@ -76,7 +76,7 @@ public final class AvailabilityModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<AvailabilityArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<AvailabilityArguments> call, Act act)
             throws Failure, InterruptedException {
         List<HostAccess> members = host.partitionHosts();
         AtomicReference<Optional<AvailabilityProber>> started =
@@ -91,7 +91,7 @@ public final class AvailabilityModule
         Optional<AvailabilityProber> prober = Objects.requireNonNull(started.get());
         if (prober.isPresent()) {
             // Wait for the probes to start, so that they cover all of the next task.
-            prober.get().ready(STARTUP_TIMEOUT);
+            prober.get().awaitReady(STARTUP_TIMEOUT);
         }
         return ModuleCall.nothing();
     }
@@ -103,7 +103,7 @@ public final class AvailabilityModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<AvailabilityArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<AvailabilityArguments> call) {
         return ModuleCall.nothing();
     }
 }

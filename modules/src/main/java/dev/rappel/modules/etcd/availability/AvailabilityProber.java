@@ -61,7 +61,7 @@ final class AvailabilityProber implements BackgroundTask {
     }
 
     /** Waits until the first connection attempt to every member has finished. */
-    void ready(Duration deadline) throws InterruptedException {
+    void awaitReady(Duration deadline) throws InterruptedException {
         boolean _ = firstAttempts.await(deadline.toNanos(), TimeUnit.NANOSECONDS);
     }
 
@@ -119,7 +119,7 @@ final class AvailabilityProber implements BackgroundTask {
                 retryOnOthers(number, begun);
             }
             Thread.sleep(
-                    untilTurn(
+                    untilNextProbe(
                             Duration.ofNanos(System.nanoTime() - start),
                             answer.isPresent() ? Duration.ZERO : FAILURE_BACKOFF,
                             args.every().multipliedBy(number).dividedBy(members.size()),
@@ -135,7 +135,7 @@ final class AvailabilityProber implements BackgroundTask {
      * @param pause the minimum delay
      * @param offset the offset of the member's slot
      */
-    static Duration untilTurn(Duration now, Duration pause, Duration offset, Duration every) {
+    static Duration untilNextProbe(Duration now, Duration pause, Duration offset, Duration every) {
         Duration since = now.plus(pause).minus(offset);
         long turns = Math.floorDiv(since.toNanos(), every.toNanos()) + 1;
         return every.multipliedBy(turns).plus(offset).minus(now);
@@ -164,7 +164,7 @@ final class AvailabilityProber implements BackgroundTask {
         List<ProbeConnection> others = new ArrayList<>();
         for (int i = 1; i < members.size(); i++) {
             ProbeConnection other = members.get((number + i) % members.size());
-            if (other.isWell()) {
+            if (other.isHealthy()) {
                 others.addFirst(other);
             } else if (other.isOpen()) {
                 others.addLast(other);
@@ -220,12 +220,12 @@ final class AvailabilityProber implements BackgroundTask {
     }
 
     @Override
-    public Value.Fields sample() {
+    public Value.MapValue sample() {
         return recorder.sample(System.nanoTime());
     }
 
     @Override
-    public Value.Fields end() {
+    public Value.MapValue end() {
         stopped = true;
         threads.forEach(Thread::interrupt);
         Countdown countdown = new Countdown(SHUTDOWN_TIMEOUT);

@@ -104,7 +104,7 @@ final class AvailabilityRecorder {
     }
 
     /** Returns and resets the statistics since the last sample, including any ongoing gap. */
-    synchronized Value.Fields sample(long now) {
+    synchronized Value.MapValue sample(long now) {
         PhaseStatistics last = sample;
         sample = new PhaseStatistics();
         success.ifPresent(before -> last.gap(Duration.ofNanos(Math.max(0, now - before))));

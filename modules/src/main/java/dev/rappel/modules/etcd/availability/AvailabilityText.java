@@ -115,12 +115,12 @@ final class AvailabilityText {
         return line.toString().stripTrailing();
     }
 
-    static Value.Fields fields(
+    static Value.MapValue fields(
             PhaseStatistics total, SequencedMap<String, PhaseStatistics> phases) {
         List<Value> items = new ArrayList<>();
         phases.forEach((name, statistics) ->
                 items.add(numbers(new ResultBuilder().put("phase", name), statistics).fields()));
-        return numbers(new ResultBuilder(), total).put("phases", new Value.Items(items)).fields();
+        return numbers(new ResultBuilder(), total).put("phases", new Value.ListValue(items)).fields();
     }
 
     private static ResultBuilder numbers(ResultBuilder into, PhaseStatistics statistics) {
@@ -138,8 +138,8 @@ final class AvailabilityText {
                 .put("longest_gap_of_members_ms", members.fields());
     }
 
-    private static Value.Whole millis(Duration time) {
-        return new Value.Whole(Math.round(time.toNanos() / NANOS_PER_MILLI));
+    private static Value.Int millis(Duration time) {
+        return new Value.Int(Math.round(time.toNanos() / NANOS_PER_MILLI));
     }
 
     /** Formats a duration as {@code 38 ms}, {@code 4.3 s}, {@code 12 s} or {@code 3m 5s}. */

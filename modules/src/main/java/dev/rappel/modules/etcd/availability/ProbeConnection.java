@@ -41,7 +41,7 @@ final class ProbeConnection {
     }
 
     /** Whether the last read succeeded. */
-    boolean isWell() {
+    boolean isHealthy() {
         return healthy;
     }
 
@@ -54,7 +54,7 @@ final class ProbeConnection {
     }
 
     void open() throws Failure, InterruptedException {
-        EtcdClient rpc = MemberConnector.own(host, access);
+        EtcdClient rpc = MemberConnector.openUncached(host, access);
         boolean ours = false;
         try {
             ours = isOurs(rpc, OPEN_TIMEOUT);
@@ -75,7 +75,7 @@ final class ProbeConnection {
     RevisionAndTerm read(Duration deadline) throws Failure, InterruptedException {
         EtcdClient rpc = client();
         if (!healthy) {
-            rpc.hurry();
+            rpc.resetBackoff();
         }
         try {
             RevisionAndTerm answer = rpc.read(deadline);
@@ -120,7 +120,7 @@ final class ProbeConnection {
      * queued writes to whichever server answers then.
      */
     boolean takesWrites() {
-        return healthy && rpc().filter(EtcdClient::stands).isPresent();
+        return healthy && rpc().filter(EtcdClient::isOriginalConnection).isPresent();
     }
 
     /** Reconnects if necessary, so that writes can resume once the member is back. */

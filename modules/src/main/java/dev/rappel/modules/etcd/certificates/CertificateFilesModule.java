@@ -101,7 +101,7 @@ public final class CertificateFilesModule
                     Act.quiet(
                             Act.Kind.CHANGE,
                             file.old().path(),
-                            file.words(),
+                            file.description(),
                             steps.toArray(Step[]::new)));
         }
         if (verifies(call.args())) {
@@ -125,7 +125,7 @@ public final class CertificateFilesModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<CertificateFilesArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<CertificateFilesArguments> call, Act act)
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
             verify(host, call);
@@ -150,7 +150,7 @@ public final class CertificateFilesModule
             throws Failure, InterruptedException {
         MemberAccessByHost connections =
                 MemberAccessByHost.of(call, CertificateFilesArguments::access);
-        try (EtcdClient rpc = MemberConnector.own(host, connections)) {
+        try (EtcdClient rpc = MemberConnector.openUncached(host, connections)) {
             var _ = rpc.status();
         }
         String unit = call.args().access().unit();
@@ -176,7 +176,7 @@ public final class CertificateFilesModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<CertificateFilesArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<CertificateFilesArguments> call) {
         return ModuleCall.nothing();
     }
 }

@@ -114,7 +114,7 @@ public final class ExpiredCaRestartModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<ExpiredCaRestartArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<ExpiredCaRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         OutageRestart.run(host, act);
         return ModuleCall.nothing();
@@ -127,7 +127,7 @@ public final class ExpiredCaRestartModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<ExpiredCaRestartArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<ExpiredCaRestartArguments> call) {
         return ModuleCall.nothing();
     }
 }

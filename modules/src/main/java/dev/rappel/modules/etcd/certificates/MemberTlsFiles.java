@@ -32,13 +32,13 @@ record MemberTlsFiles(
         SequencedMap<String, HostFile> files,
         Map<String, List<X509Certificate>> replacedCas) {
     /** The options that name CA files, which etcd reads only at startup. */
-    static final List<String> AUTHORITIES = List.of("trusted-ca-file", "peer-trusted-ca-file");
+    static final List<String> CA_OPTIONS = List.of("trusted-ca-file", "peer-trusted-ca-file");
 
     /**
      * The prefixes of the {@code cert-file} and {@code key-file} options: for serving clients, for
      * serving peers, and for connecting to either.
      */
-    static final List<String> PAIRS = List.of("", "peer-", "client-", "peer-client-");
+    static final List<String> KEY_PAIR_PREFIXES = List.of("", "peer-", "client-", "peer-client-");
 
     MemberTlsFiles {
         files = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(files));
@@ -53,13 +53,13 @@ record MemberTlsFiles(
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
         Map<String, String> paths = new LinkedHashMap<>();
-        for (String prefix : PAIRS) {
+        for (String prefix : KEY_PAIR_PREFIXES) {
             path(member, prefix + "cert-file").ifPresent(p -> paths.put(prefix + "cert-file", p));
         }
-        AUTHORITIES.forEach(name -> path(member, name).ifPresent(p -> paths.put(name, p)));
+        CA_OPTIONS.forEach(name -> path(member, name).ifPresent(p -> paths.put(name, p)));
         List<String> args = new ArrayList<>(paths.values());
         args.add("--");
-        for (String prefix : PAIRS) {
+        for (String prefix : KEY_PAIR_PREFIXES) {
             path(member, prefix + "key-file").ifPresent(p -> paths.put(prefix + "key-file", p));
         }
         args.addAll(List.copyOf(paths.values()).subList(args.size() - 1, paths.size()));
@@ -92,7 +92,7 @@ record MemberTlsFiles(
             throws Failure, InterruptedException {
         String started = Long.toString((long) member.process().orElseThrow().started());
         Map<String, List<X509Certificate>> replaced = new HashMap<>();
-        for (String option : AUTHORITIES) {
+        for (String option : CA_OPTIONS) {
             Optional<HostFile> file = file(option);
             String backup =
                     file.isEmpty()
@@ -118,7 +118,7 @@ record MemberTlsFiles(
      */
     List<String> expiredCaOptions() throws Failure {
         List<String> expired = new ArrayList<>();
-        for (String option : AUTHORITIES) {
+        for (String option : CA_OPTIONS) {
             Optional<HostFile> file = file(option);
             if (file.isEmpty()) {
                 continue;
@@ -164,7 +164,7 @@ record MemberTlsFiles(
                         path.startsWith("/")
                                 ? Optional.of(path)
                                 : member.process()
-                                        .map((RunningMember p) -> p.folder() + "/" + path));
+                                        .map((RunningMember p) -> p.workingDirectory() + "/" + path));
     }
 
     Optional<String> option(String name) {

@@ -71,13 +71,13 @@ final class NewCertificateCheck {
 
     /** Members that restart with the new CA must be able to form a quorum among themselves. */
     private void checkReplaceable(RenewedMember member) throws Failure {
-        for (String option : member.now().expiredCaOptions()) {
+        for (String option : member.current().expiredCaOptions()) {
             if (member.certificates(option).stream().allMatch(MemberTlsFiles::isExpired)) {
                 add(
                         member,
                         "the CA in its " + option + " has expired",
                         "put a valid one in the directory, with the same name as "
-                                + member.now().file(option).orElseThrow().path());
+                                + member.current().file(option).orElseThrow().path());
             }
         }
         long configured =
@@ -95,11 +95,11 @@ final class NewCertificateCheck {
     }
 
     private void member(RenewedMember member) throws Failure {
-        if (member.now().files().isEmpty()) {
+        if (member.current().files().isEmpty()) {
             add(member, "etcd is not configured with certificates", "configure TLS for it first");
-        } else if (member.given().isEmpty()) {
+        } else if (member.newFiles().isEmpty()) {
             String names =
-                    member.now().files().values().stream()
+                    member.current().files().values().stream()
                             .map(HostFile::path)
                             .distinct()
                             .sorted()
@@ -110,9 +110,9 @@ final class NewCertificateCheck {
                     "put them in a subdirectory named after the host, with the same names as on the host: "
                             + names);
         }
-        for (String prefix : MemberTlsFiles.PAIRS) {
-            Optional<PemReader> cert = member.given(prefix + "cert-file");
-            Optional<PemReader> key = member.given(prefix + "key-file");
+        for (String prefix : MemberTlsFiles.KEY_PAIR_PREFIXES) {
+            Optional<PemReader> cert = member.newFiles(prefix + "cert-file");
+            Optional<PemReader> key = member.newFiles(prefix + "key-file");
             if (cert.isPresent() || key.isPresent()) {
                 checkPair(member, prefix, cert.or(() -> key).orElseThrow().name(), key);
             }
@@ -148,7 +148,7 @@ final class NewCertificateCheck {
             checkNames(member, name, leaf, prefix);
         }
         if (prefix.endsWith("client-")
-                || (prefix.equals(PEER) && member.now().file("peer-client-cert-file").isEmpty())) {
+                || (prefix.equals(PEER) && member.current().file("peer-client-cert-file").isEmpty())) {
             checkKeyUsage(member, name, chain, prefix, CLIENT, "clients");
         }
         if (prefix.startsWith(PEER)) {
@@ -171,7 +171,7 @@ final class NewCertificateCheck {
 
     private static X509Certificate currentCertificate(RenewedMember member, String prefix)
             throws Failure {
-        return member.now().file(prefix + "cert-file").orElseThrow().certificates().getFirst();
+        return member.current().file(prefix + "cert-file").orElseThrow().certificates().getFirst();
     }
 
     private void checkValidity(RenewedMember member, String name, X509Certificate leaf) {
@@ -222,7 +222,7 @@ final class NewCertificateCheck {
             throws Failure {
         String option = prefix.isEmpty() ? "advertise-client-urls" : "initial-advertise-peer-urls";
         CertificateNames before = CertificateNames.of(currentCertificate(member, prefix));
-        for (String url : member.now().option(option).orElse("").split(",", -1)) {
+        for (String url : member.current().option(option).orElse("").split(",", -1)) {
             if (!url.startsWith("https")) {
                 continue;
             }
@@ -245,11 +245,11 @@ final class NewCertificateCheck {
                         member,
                         name
                                 + " is signed by a CA that "
-                                + other.now().host()
+                                + other.current().host()
                                 + " does not trust: "
                                 + chain.getFirst().getIssuerX500Principal().getName(),
                         "if the CA is new, add its certificate to the directory, with the same name as "
-                                + other.now()
+                                + other.current()
                                         .file("peer-trusted-ca-file")
                                         .map(HostFile::path)
                                         .orElse("peer-trusted-ca-file"));
@@ -276,7 +276,7 @@ final class NewCertificateCheck {
                                 .formatted(
                                         name,
                                         leaf.getSubjectX500Principal().getName(),
-                                        other.now().host(),
+                                        other.current().host(),
                                         String.join(", ", common.isEmpty() ? hosts : common)),
                         "issue one with that name");
                 return;
@@ -285,14 +285,14 @@ final class NewCertificateCheck {
     }
 
     private static List<String> listed(RenewedMember member, String option) {
-        return Stream.of(member.now().option(option).orElse("").split(",", -1))
+        return Stream.of(member.current().option(option).orElse("").split(",", -1))
                 .map(String::strip)
                 .filter(one -> !one.isEmpty())
                 .toList();
     }
 
     private void add(RenewedMember member, String seen, String help) {
-        found.add(new ClusterProblem(member.now().host(), seen, help));
+        found.add(new ClusterProblem(member.current().host(), seen, help));
     }
 
     /** The common name as Go reads it: the last CN of the subject, or empty. */

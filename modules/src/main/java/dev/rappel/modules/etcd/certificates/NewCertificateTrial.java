@@ -25,9 +25,9 @@ final class NewCertificateTrial {
             HostAccess host, RenewedMember member, List<RenewedMember> all)
             throws Failure, InterruptedException {
         String prefix =
-                member.now().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
-        Optional<PemReader> given = member.given(prefix + "cert-file");
-        Optional<HostFile> keyFile = member.now().file(prefix + "key-file");
+                member.current().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
+        Optional<PemReader> given = member.newFiles(prefix + "cert-file");
+        Optional<HostFile> keyFile = member.current().file(prefix + "key-file");
         if (given.isEmpty() || keyFile.isEmpty()) {
             return Optional.empty();
         }
@@ -38,18 +38,18 @@ final class NewCertificateTrial {
         PeerHandshake renewed =
                 new PeerHandshake(
                         given.get().certificates(),
-                        member.given(prefix + "key-file").orElse(presentKey).privateKey(),
+                        member.newFiles(prefix + "key-file").orElse(presentKey).privateKey(),
                         List.of());
         for (RenewedMember other : all) {
-            if (other.now().host().equals(member.now().host())) {
+            if (other.current().host().equals(member.current().host())) {
                 continue;
             }
-            ListedMember peer = advertised(other.now());
+            ListedMember peer = advertised(other.current());
             Optional<PeerHandshake.Refusal> refusal = renewed.with(host, peer);
             if (refusal.isPresent()
                     && !refusal.equals(
                             new PeerHandshake(
-                                            member.now()
+                                            member.current()
                                                     .file(prefix + "cert-file")
                                                     .orElseThrow()
                                                     .certificates(),

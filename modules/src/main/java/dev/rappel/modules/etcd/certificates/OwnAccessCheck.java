@@ -13,7 +13,7 @@ final class OwnAccessCheck {
 
     static Optional<ClusterProblem> problem(
             RenewedMember member, RenewalStep step, MemberAccess access) throws Failure {
-        String host = member.now().host();
+        String host = member.current().host();
         if ((step == RenewalStep.CERTIFICATES || step == RenewalStep.REPLACE)
                 && access.cacert().isPresent()) {
             Path trusted = access.cacert().get();

@@ -47,8 +47,8 @@ record RenewalPlan(
     private static RenewalStep needed(List<RenewedMember> members, boolean drop, boolean dropping)
             throws Failure {
         for (RenewedMember member : members) {
-            if (member.now().expiredCaOptions().stream()
-                    .anyMatch(option -> member.given(option).isPresent())) {
+            if (member.current().expiredCaOptions().stream()
+                    .anyMatch(option -> member.newFiles(option).isPresent())) {
                 return RenewalStep.REPLACE;
             }
         }
@@ -59,7 +59,7 @@ record RenewalPlan(
         if (drop && dropping && !certificates) {
             return RenewalStep.DROP;
         }
-        if (members.stream().anyMatch(m -> m.now().waitsForRestart())) {
+        if (members.stream().anyMatch(m -> m.current().waitsForRestart())) {
             return RenewalStep.TRUST;
         }
         return certificates ? RenewalStep.CERTIFICATES : RenewalStep.NONE;
@@ -81,11 +81,11 @@ record RenewalPlan(
 
     private static boolean isWorking(List<RenewedMember> members, Instant now) throws Failure {
         for (RenewedMember member : members) {
-            if (member.now().member().process().isEmpty()) {
+            if (member.current().member().process().isEmpty()) {
                 return false;
             }
-            for (String whom : MemberTlsFiles.PAIRS) {
-                Optional<HostFile> file = member.now().file(whom + "cert-file");
+            for (String whom : MemberTlsFiles.KEY_PAIR_PREFIXES) {
+                Optional<HostFile> file = member.current().file(whom + "cert-file");
                 if (file.isPresent()
                         && now.isAfter(
                                 file.get().certificates().getFirst().getNotAfter().toInstant())) {
@@ -97,7 +97,7 @@ record RenewalPlan(
     }
 
     /** Describes the step for a plan. */
-    String told() {
+    String description() {
         return switch (step) {
             case REPLACE ->
                     "the CA has expired, so a restarted member could not rejoin the others: all members get the new CA and certificates, and restart at the same time; the cluster is unavailable meanwhile";

@@ -143,13 +143,13 @@ public final class RenewalPreflightModule
         return state.renewal.step() == RenewalStep.NONE || call.done().isPresent()
                 ? new Change.None<>()
                 : new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CHECK, "step", state.renewal.told())),
+                        List.of(Act.quiet(Act.Kind.CHECK, "step", state.renewal.description())),
                         state,
                         Set.of());
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<RenewalPreflightArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<RenewalPreflightArguments> call) {
         RenewalStep step = state.renewal.step();
         return new ResultBuilder()
                 .put("step", step.toString())

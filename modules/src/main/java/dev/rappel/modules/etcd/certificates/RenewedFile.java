@@ -5,9 +5,9 @@ import dev.rappel.engine.module.FileContent;
 /**
  * A member's TLS file and its new content.
  *
- * @param words the description for the plan
+ * @param description the description for the plan
  */
-record RenewedFile(HostFile old, FileContent content, String words) {
+record RenewedFile(HostFile old, FileContent content, String description) {
     /** Returns the path on the host where the new file is staged until all files are swapped. */
     String staged() {
         int slash = old.path().lastIndexOf('/');

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /**
  * A member's current TLS files and their replacements.
  *
- * @param given the new local files, by option name
+ * @param newFiles the new local files, by option name
  */
-record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) {
+record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> newFiles) {
     private static final int PEM_LINE_LENGTH = 64;
 
     /**
@@ -34,7 +34,7 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
      */
     static RenewedMember of(MemberTlsFiles now, Path directory) throws Failure {
         SequencedMap<String, PemReader> given = new LinkedHashMap<>();
-        LocalCertificateFolder all = new LocalCertificateFolder(Optional.of(directory));
+        LocalCertificateDirectory all = new LocalCertificateDirectory(Optional.of(directory));
         for (Map.Entry<String, HostFile> file : now.files().entrySet()) {
             Optional<Path> found =
                     Stream.concat(
@@ -59,15 +59,15 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
         }
     }
 
-    Optional<PemReader> given(String option) {
-        return Optional.ofNullable(given.get(option));
+    Optional<PemReader> newFiles(String option) {
+        return Optional.ofNullable(newFiles.get(option));
     }
 
     /**
      * Returns the certificates that an option will have after the renewal; empty if it is not set.
      */
     List<X509Certificate> certificates(String option) throws Failure {
-        Optional<PemReader> file = given(option);
+        Optional<PemReader> file = newFiles(option);
         return file.isPresent() ? file.get().certificates() : currentCertificates(option);
     }
 
@@ -79,15 +79,15 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
     }
 
     private List<X509Certificate> currentCertificates(String option) throws Failure {
-        Optional<HostFile> old = now.file(option);
+        Optional<HostFile> old = current.file(option);
         return old.isPresent() ? old.get().certificates() : List.of();
     }
 
     /** Returns the distinct files that a step changes. */
     List<RenewedFile> changes(RenewalStep step) throws Failure {
         SequencedMap<String, RenewedFile> changes = new LinkedHashMap<>();
-        for (String option : given.keySet()) {
-            boolean isCa = MemberTlsFiles.AUTHORITIES.contains(option);
+        for (String option : newFiles.keySet()) {
+            boolean isCa = MemberTlsFiles.CA_OPTIONS.contains(option);
             Optional<RenewedFile> change =
                     switch (step) {
                         case REPLACE -> isCa ? addNewCas(option, true) : replacement(option);
@@ -107,7 +107,7 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
      * @param dropExpired whether to remove expired CAs from the file
      */
     private Optional<RenewedFile> addNewCas(String option, boolean dropExpired) throws Failure {
-        HostFile old = now.file(option).orElseThrow();
+        HostFile old = current.file(option).orElseThrow();
         List<X509Certificate> missing = new ArrayList<>(certificates(option));
         missing.removeAll(old.certificates());
         if (missing.isEmpty()) {
@@ -116,7 +116,7 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
         if (!Sha256.of(old.text().getBytes(StandardCharsets.ISO_8859_1)).equals(old.sha256())) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "cannot add a CA to " + old.path() + " on " + now.host())
+                            "cannot add a CA to " + old.path() + " on " + current.host())
                     .why("the file also holds a private key")
                     .help("point " + option + " to a file with only certificates");
         }
@@ -162,10 +162,10 @@ record RenewedMember(MemberTlsFiles now, SequencedMap<String, PemReader> given) 
     }
 
     private RenewedFile upload(String option, String description) {
-        PemReader file = given(option).orElseThrow();
+        PemReader file = newFiles(option).orElseThrow();
         byte[] bytes = file.text().getBytes(StandardCharsets.ISO_8859_1);
         return new RenewedFile(
-                now.file(option).orElseThrow(),
+                current.file(option).orElseThrow(),
                 new FileContent.Local(Path.of(file.name()), Sha256.of(bytes), bytes.length),
                 description);
     }

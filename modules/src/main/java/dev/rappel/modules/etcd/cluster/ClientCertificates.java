@@ -20,9 +20,9 @@ import java.util.Optional;
  * member's own.
  *
  * @param client the trusted certificates and the client identity
- * @param shown the member's serving certificate; empty if the user supplied a CA
+ * @param servingCertificate the member's serving certificate; empty if the user supplied a CA
  */
-record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown) {
+record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servingCertificate) {
     private static final long MAX_FILE_SIZE = 1 << 20;
 
     static ClientCertificates of(HostAccess host, MemberAccess access, RunningMemberOptions running)
@@ -37,7 +37,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
     private static ClientCertificates load(
             HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
-        Optional<EtcdClientTls.Own> own = clientIdentity(host, access, running);
+        Optional<EtcdClientTls.Identity> own = clientIdentity(host, access, running);
         if (access.cacert().isPresent()) {
             List<X509Certificate> given = readLocal(access.cacert().get()).certificates();
             return new ClientCertificates(new EtcdClientTls(given, own), Optional.empty());
@@ -73,7 +73,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
      * the listen address, which may be {@code ::}.
      */
     String name(String wanted) {
-        return shown.map(c -> CertificateNames.of(c).nearest(wanted)).orElse(wanted);
+        return servingCertificate.map(c -> CertificateNames.of(c).nearest(wanted)).orElse(wanted);
     }
 
     /** Java skips the validity check for a pinned certificate, but etcd's clients do not. */
@@ -89,12 +89,12 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
         }
     }
 
-    private static Optional<EtcdClientTls.Own> clientIdentity(
+    private static Optional<EtcdClientTls.Identity> clientIdentity(
             HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
         if (access.cert().isPresent() && access.key().isPresent()) {
             return Optional.of(
-                    new EtcdClientTls.Own(
+                    new EtcdClientTls.Identity(
                             readLocal(access.cert().get()).certificates(),
                             readLocal(access.key().get()).privateKey()));
         }
@@ -108,7 +108,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> shown)
             return Optional.empty();
         }
         return Optional.of(
-                new EtcdClientTls.Own(
+                new EtcdClientTls.Identity(
                         readRemote(host, cert.get()).certificates(),
                         readRemote(host, key.get()).privateKey()));
     }

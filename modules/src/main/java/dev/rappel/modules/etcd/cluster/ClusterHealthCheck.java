@@ -19,7 +19,7 @@ public final class ClusterHealthCheck {
     /**
      * How many committed log entries a member may have left to apply and still count as caught up.
      */
-    static final long CLOSE = 1_000;
+    static final long MAX_APPLY_LAG = 1_000;
 
     private static final String CLUSTER = "the cluster";
 
@@ -29,17 +29,17 @@ public final class ClusterHealthCheck {
      * Returns help for a member with corrupt data. No playbook runs while such a member exists, so
      * a downgrade must be cancelled manually.
      */
-    public static String replace(ClusterState state, String memberId) {
+    public static String replaceHelp(ClusterState state, String memberId) {
         return downgrade(state)
                         .map(_ -> "cancel the downgrade first: etcdctl downgrade cancel; then ")
                         .orElse("")
-                + replace(memberId);
+                + replaceHelp(memberId);
     }
 
     /** Returns all problems of the cluster; empty if it is healthy. */
     public static List<ClusterProblem> findings(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
-        if (strangers(state).isEmpty()) {
+        if (nonMemberHosts(state).isEmpty()) {
             state.silent().forEach(s -> found.add(new ClusterProblem(s.host(), s.why(), s.help())));
         }
         addMembersOutsidePlay(state, found);
@@ -53,9 +53,9 @@ public final class ClusterHealthCheck {
      */
     public static Optional<ClusterProblem> serving(ClusterState state) {
         long healthy =
-                state.answered().stream().filter(a -> a.well() && !a.status().learner()).count();
+                state.answered().stream().filter(a -> a.isHealthy() && !a.status().learner()).count();
         // Without a quorum the list of voters is unknown.
-        int all = state.voters().isEmpty() ? state.seen().size() : state.voters().size();
+        int all = state.voters().isEmpty() ? state.reports().size() : state.voters().size();
         if (healthy == all || !state.isOneCluster() || requiresLogin(state)) {
             return Optional.empty();
         } else if (state.answered().isEmpty()) {
@@ -91,9 +91,9 @@ public final class ClusterHealthCheck {
     public static boolean isElecting(ClusterState state) {
         List<MemberReport.Answered> answered = state.answered();
         return state.isOneCluster()
-                && answered.size() > state.seen().size() / 2
+                && answered.size() > state.reports().size() / 2
                 && !requiresLogin(state)
-                && (answered.stream().anyMatch(a -> !a.well())
+                && (answered.stream().anyMatch(a -> !a.isHealthy())
                         || answered.stream().map(a -> a.status().leader()).distinct().count() > 1);
     }
 
@@ -102,14 +102,14 @@ public final class ClusterHealthCheck {
      */
     public static List<ClusterProblem> ofAnswered(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
-        found.addAll(strangers(state));
+        found.addAll(nonMemberHosts(state));
         addMembershipProblems(state, found);
         if (state.isOneCluster()) {
             leader(state, found);
         }
         for (MemberReport.Answered a : state.answered()) {
             MemberStatus status = a.status();
-            a.readTrouble()
+            a.readFailure()
                     .ifPresent(failed ->
                             found.add(
                                     new ClusterProblem(
@@ -118,9 +118,9 @@ public final class ClusterHealthCheck {
                                                     + " failed: "
                                                     + failed.why(),
                                             requiresLogin(failed)
-                                                    ? AuthStatus.TELL_WHO
+                                                    ? AuthStatus.CREDENTIALS_HELP
                                                     : state.seeJournal(a))));
-            if (status.raftIndex() - status.raftApplied() > CLOSE) {
+            if (status.raftIndex() - status.raftApplied() > MAX_APPLY_LAG) {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
@@ -147,7 +147,7 @@ public final class ClusterHealthCheck {
                 && state.answered().stream()
                         .allMatch(a ->
                                 a.status().leader() != 0
-                                        && a.readTrouble()
+                                        && a.readFailure()
                                                 .filter(ClusterHealthCheck::requiresLogin)
                                                 .isPresent());
     }
@@ -156,7 +156,7 @@ public final class ClusterHealthCheck {
      * Reports hosts without a responding etcd when all members of the cluster were found on other
      * hosts.
      */
-    public static List<ClusterProblem> strangers(ClusterState state) {
+    public static List<ClusterProblem> nonMemberHosts(ClusterState state) {
         List<ListedMember> members = state.listed();
         return !state.isOneCluster()
                         || members.isEmpty()
@@ -195,7 +195,7 @@ public final class ClusterHealthCheck {
                 .map(d ->
                         "once the downgrade is finished, or cancelled"
                                 + MinorVersion.parse(d.target())
-                                        .map(to -> " with " + to.next().playbookBack())
+                                        .map(to -> " with " + to.next().rollbackPlaybook())
                                         .orElse("")
                                 + ", ")
                 .orElse("");
@@ -212,7 +212,7 @@ public final class ClusterHealthCheck {
             for (ListedMember listed : missing) {
                 found.add(
                         new ClusterProblem(
-                                "member " + named(listed),
+                                "member " + describe(listed),
                                 "not on any host of this play",
                                 "add its host to the play: to its inventory group, and to -l if used; if it is permanently lost: etcd-replace-member.yml -e etcd_remove="
                                         + (listed.name().isEmpty()
@@ -298,7 +298,7 @@ public final class ClusterHealthCheck {
                                         state.units()
                                                 .getOrDefault(
                                                         lone.host(),
-                                                        MemberAccess.OF_MEMBERS.unit())))
+                                                        MemberAccess.DEFAULTS.unit())))
                 .orElse(
                         "select one cluster at a time with -l, or give the play a strategy with partition");
     }
@@ -310,7 +310,7 @@ public final class ClusterHealthCheck {
                 .equals(b.stream().map(ListedMember::id).collect(Collectors.toSet()));
     }
 
-    static String named(ListedMember listed) {
+    static String describe(ListedMember listed) {
         return (listed.name().isEmpty() ? "not yet started" : listed.name())
                 + " ("
                 + MemberStatus.hex(listed.id())
@@ -361,7 +361,7 @@ public final class ClusterHealthCheck {
                                     case "NOSPACE" ->
                                             "reclaim space and disarm the alarm: etcd-defrag.yml; or, if quota-backend-bytes is too small, raise it and run etcd-rolling-restart.yml, then etcdctl alarm disarm";
                                     case MemberAlarm.CORRUPT ->
-                                            replace(
+                                            replaceHelp(
                                                             state,
                                                             alarm.member() == 0
                                                                     ? "ID"
@@ -374,7 +374,7 @@ public final class ClusterHealthCheck {
     }
 
     /** Help for a member whose data is lost or corrupt. */
-    static String replace(String memberId) {
+    static String replaceHelp(String memberId) {
         return "replace that member, because its data cannot be repaired: etcdctl member remove %s, empty its data directory, etcdctl member add"
                 .formatted(memberId);
     }

@@ -61,7 +61,7 @@ public final class ClusterQuery {
      */
     public static EtcdClient voter(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return MemberConnector.open(at(host, connections).speaker(host), connections);
+        return MemberConnector.open(at(host, connections).voterHost(host), connections);
     }
 
     private record RecentKey(List<MemberAccess> each) {}
@@ -164,7 +164,7 @@ public final class ClusterQuery {
             try {
                 if (status.learner()) {
                     // A learner serves only local requests.
-                    var _ = rpc.ownRead(READ_TIMEOUT);
+                    var _ = rpc.serializableRead(READ_TIMEOUT);
                 } else if (listsWithQuorum(status)) {
                     members = rpc.members(READ_TIMEOUT);
                     // Listing alarms is a Raft proposal, which every member writes to disk.

@@ -13,27 +13,27 @@ import java.util.Optional;
  *
  * @param units the systemd unit of each host's member
  */
-public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
+public record ClusterState(List<MemberReport> reports, Map<String, String> units) {
     public ClusterState {
-        seen = List.copyOf(seen);
+        reports = List.copyOf(reports);
         units = Map.copyOf(units);
     }
 
     /** Returns help that points to the member's journal. */
     public String seeJournal(MemberReport member) {
         return "see its journal: journalctl -u "
-                + units.getOrDefault(member.host(), MemberAccess.OF_MEMBERS.unit());
+                + units.getOrDefault(member.host(), MemberAccess.DEFAULTS.unit());
     }
 
     public List<MemberReport.Answered> answered() {
-        return seen.stream()
+        return reports.stream()
                 .filter(MemberReport.Answered.class::isInstance)
                 .map(MemberReport.Answered.class::cast)
                 .toList();
     }
 
     public List<MemberReport.Silent> silent() {
-        return seen.stream()
+        return reports.stream()
                 .filter(MemberReport.Silent.class::isInstance)
                 .map(MemberReport.Silent.class::cast)
                 .toList();
@@ -70,7 +70,7 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
     public List<HostAccess> voters(List<HostAccess> hosts) {
         return hosts.stream()
                 .filter(h ->
-                        on(h.name()).filter(a -> a.well() && !a.status().learner()).isPresent())
+                        on(h.name()).filter(a -> a.isHealthy() && !a.status().learner()).isPresent())
                 .toList();
     }
 
@@ -78,7 +78,7 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
      * Returns the host to send cluster-wide requests to: this one if it runs a healthy voter,
      * otherwise the first that does.
      */
-    public HostAccess speaker(HostAccess host) {
+    public HostAccess voterHost(HostAccess host) {
         List<HostAccess> voters = voters(host.partitionHosts());
         return voters.stream()
                 .filter(v -> v.name().equals(host.name()))
@@ -98,7 +98,7 @@ public record ClusterState(List<MemberReport> seen, Map<String, String> units) {
         long healthy =
                 voters.stream()
                         .flatMap(v -> byId(v.id()).stream())
-                        .filter(a -> a.well() && !a.host().equals(host))
+                        .filter(a -> a.isHealthy() && !a.host().equals(host))
                         .count();
         return healthy > voters.size() / 2;
     }

@@ -37,7 +37,7 @@ public final class ClusterSurvey {
         ClusterState all = ClusterQuery.includingDefaultMembers(host, connections);
         Optional<Long> cluster = clusterOf(host, connections, all);
         List<MemberReport> own =
-                all.seen().stream()
+                all.reports().stream()
                         .filter(report ->
                                 report instanceof MemberReport.Answered answered
                                         ? cluster.equals(Optional.of(answered.status().cluster()))
@@ -94,7 +94,7 @@ public final class ClusterSurvey {
             return state;
         }
         String clusterVersion = state.answered().getFirst().clusterVersion();
-        List<MemberReport> reports = new ArrayList<>(state.seen());
+        List<MemberReport> reports = new ArrayList<>(state.reports());
         Parallel.all(missing, member -> remote(host, connections.of(host), member, clusterVersion))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.units());

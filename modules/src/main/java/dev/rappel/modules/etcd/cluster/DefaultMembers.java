@@ -15,7 +15,7 @@ final class DefaultMembers {
         List<MemberReport.Answered> empty =
                 in(state).stream().filter(member -> member.status().revision() <= 1).toList();
         return new ClusterState(
-                state.seen().stream()
+                state.reports().stream()
                         .map(report ->
                                 report instanceof MemberReport.Answered answered
                                                 && empty.contains(answered)

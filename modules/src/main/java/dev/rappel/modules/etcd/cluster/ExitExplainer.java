@@ -38,14 +38,14 @@ enum ExitExplainer {
             "unmarshal should never fail",
             "etcd 3.7.0 to 3.7.3 cannot read log entries that 3.5 wrote: install 3.7.4 or later; or reinstall 3.6, start it, and upgrade with etcd-downgrade-cancel.yml, which gets past those entries"),
     /** Logged by 3.6 on data written through the v2 API (storage/util.go, apply_v2.go). */
-    KEYS_OF_ETCD_2(
+    V2_KEYS(
             "detected disallowed (?:custom content in v2store|v2 WAL)",
             "its data contains v2 keys, with which 3.6 does not start: reinstall 3.5; the plan of etcd-upgrade-3.5-to-3.6.yml shows how to delete them"),
     /**
      * Logged by a new member that tries to join (etcdserver/cluster_util.go,
      * isCompatibleWithCluster).
      */
-    NO_ENTRY(
+    CANNOT_JOIN(
             "incompatible with current running cluster",
             "a member without data must match the cluster version, and cannot join while a downgrade is enabled; to cancel the downgrade and start it: "
                     + Constants.PLAYBOOKS_BACK),
@@ -56,7 +56,7 @@ enum ExitExplainer {
     LOST_DATA(
             "has already been bootstrapped|raft log corrupted, truncated, or lost",
             "it has lost its data but is still in the member list: "
-                    + ClusterHealthCheck.replace("ID"));
+                    + ClusterHealthCheck.replaceHelp("ID"));
 
     private final Pattern pattern;
     private final String help;

@@ -64,7 +64,7 @@ public record MemberAccess(
     public static final String UNIT_VARIABLE = "etcd_unit";
 
     /** The defaults, which read everything from the member's configuration. */
-    public static final MemberAccess OF_MEMBERS =
+    public static final MemberAccess DEFAULTS =
             new MemberAccess(
                     "etcd",
                     Optional.empty(),
@@ -93,7 +93,7 @@ public record MemberAccess(
     }
 
     /** Returns a copy that reads the endpoint from the member's configuration. */
-    public MemberAccess atItsOwn() {
+    public MemberAccess withoutEndpoint() {
         return new MemberAccess(unit, Optional.empty(), cacert, cert, key, user, password);
     }
 

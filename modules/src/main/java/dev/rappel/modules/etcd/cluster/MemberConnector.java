@@ -27,31 +27,31 @@ public final class MemberConnector {
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
         if (access.user().isPresent()) {
-            return own(host, access); // not cached: auth tokens expire
+            return openUncached(host, access); // not cached: auth tokens expire
         }
         Optional<EtcdClient> cached =
-                host.connectionCache().find(access, EtcdClient.class).filter(EtcdClient::stands);
+                host.connectionCache().find(access, EtcdClient.class).filter(EtcdClient::isOriginalConnection);
         if (cached.isPresent()) {
-            return cached.get().lent();
+            return cached.get().borrow();
         }
         RunningMemberOptions running = running(host, access);
         if (running.equals(RunningMemberOptions.NONE)) {
-            return own(host, access); // not cached: a restart would go undetected
+            return openUncached(host, access); // not cached: a restart would go undetected
         }
         return host.connectionCache()
                 .get(
                         access,
                         running,
                         EtcdClient.class,
-                        EtcdClient::works,
+                        EtcdClient::isReady,
                         () ->
                                 EtcdClient.open(
                                         host, endpoint(host, access, running), Optional.empty()))
-                .lent();
+                .borrow();
     }
 
     /** Opens an uncached connection to the member on this host. The caller must close it. */
-    public static EtcdClient own(HostAccess host, MemberAccessByHost connections)
+    public static EtcdClient openUncached(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         MemberAccess access = connections.of(host);
         Optional<EtcdCredentials> user = access.credentials();
@@ -129,11 +129,11 @@ public final class MemberConnector {
     private static Endpoint endpoint(
             HostAccess host, MemberAccess access, RunningMemberOptions running)
             throws Failure, InterruptedException {
-        Place place =
+        Target place =
                 access.endpoint().isPresent()
                         ? given(Endpoint.Url.parse(access.endpoint().get()))
                         : detectTls(host, running, advertised(running));
-        Optional<Place> web = web(running, place.name());
+        Optional<Target> web = web(running, place.name());
         boolean tls = place.url().tls() || (web.isPresent() && web.get().url().tls());
         Optional<ClientCertificates> certificates =
                 tls ? Optional.of(ClientCertificates.of(host, access, running)) : Optional.empty();
@@ -149,10 +149,10 @@ public final class MemberConnector {
      *
      * @param name the name that its certificate must be valid for
      */
-    record Place(Endpoint.Url url, String name) {}
+    record Target(Endpoint.Url url, String name) {}
 
     private static Endpoint endpoint(
-            Place place,
+            Target place,
             RunningMemberOptions running,
             Optional<ClientCertificates> certificates,
             Optional<Endpoint> web) {
@@ -182,25 +182,25 @@ public final class MemberConnector {
     }
 
     /** Probes the member for TLS if its configuration file has changed since it started. */
-    private static Place detectTls(HostAccess host, RunningMemberOptions running, Place place)
+    private static Target detectTls(HostAccess host, RunningMemberOptions running, Target place)
             throws InterruptedException {
         if (running.listening().isEmpty()) {
             return place;
         }
         Endpoint.Url url = place.url();
         boolean tls = !EtcdClient.isPlain(host, url.host(), url.port());
-        return new Place(new Endpoint.Url(tls, url.host(), url.port()), place.name());
+        return new Target(new Endpoint.Url(tls, url.host(), url.port()), place.name());
     }
 
-    private static Place given(Endpoint.Url url) {
-        return new Place(url, url.host());
+    private static Target given(Endpoint.Url url) {
+        return new Target(url, url.host());
     }
 
     /**
      * Returns a listen address to connect to, with the advertised name to verify. The two differ
      * behind a load balancer, for example.
      */
-    static Place advertised(RunningMemberOptions running) throws Failure {
+    static Target advertised(RunningMemberOptions running) throws Failure {
         List<Endpoint.Url> listenUrls = listenUrls(running);
         List<Endpoint.Url> advertised = urls(running, "advertise-client-urls");
         Endpoint.Url name = advertised.isEmpty() ? listenUrls.getFirst() : advertised.getFirst();
@@ -209,9 +209,9 @@ public final class MemberConnector {
                         .filter(u -> u.host().equals(name.host()) && u.port() == name.port())
                         .findFirst()
                         .or(() -> listenUrls.stream().filter(u -> isWildcard(u.host())).findFirst())
-                        .map(MemberConnector::near)
+                        .map(MemberConnector::loopbackIfWildcard)
                         .orElseGet(listenUrls::getFirst);
-        return new Place(url, isWildcard(name.host()) ? url.host() : name.host());
+        return new Target(url, isWildcard(name.host()) ? url.host() : name.host());
     }
 
     private static List<Endpoint.Url> listenUrls(RunningMemberOptions running) throws Failure {
@@ -232,15 +232,15 @@ public final class MemberConnector {
      * Returns the separate HTTP address, if any. A member that has one serves only gRPC on its
      * other client addresses.
      */
-    static Optional<Place> web(RunningMemberOptions running, String name) throws Failure {
+    static Optional<Target> web(RunningMemberOptions running, String name) throws Failure {
         String option = "listen-client-http-urls";
         return running.option(option).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Place(near(urls(running, option).getFirst()), name));
+                : Optional.of(new Target(loopbackIfWildcard(urls(running, option).getFirst()), name));
     }
 
     /** Replaces a wildcard address with the loopback address. */
-    private static Endpoint.Url near(Endpoint.Url url) {
+    private static Endpoint.Url loopbackIfWildcard(Endpoint.Url url) {
         return isWildcard(url.host()) ? new Endpoint.Url(url.tls(), "127.0.0.1", url.port()) : url;
     }
 

@@ -16,7 +16,7 @@ public sealed interface MemberReport {
      *
      * @param clusterVersion such as {@code 3.6.0}
      * @param members the member list that it reported; empty if unavailable
-     * @param readTrouble why a test read failed (linearizable, except on a learner); empty if it
+     * @param readFailure why a test read failed (linearizable, except on a learner); empty if it
      *     succeeded
      */
     record Answered(
@@ -25,7 +25,7 @@ public sealed interface MemberReport {
             String clusterVersion,
             List<ListedMember> members,
             List<MemberAlarm> alarms,
-            Optional<ReadFailure> readTrouble)
+            Optional<ReadFailure> readFailure)
             implements MemberReport {
         public Answered {
             members = List.copyOf(members);
@@ -34,12 +34,12 @@ public sealed interface MemberReport {
 
         /** Returns a copy with a different status. */
         public Answered with(MemberStatus other) {
-            return new Answered(host, other, clusterVersion, members, alarms, readTrouble);
+            return new Answered(host, other, clusterVersion, members, alarms, readFailure);
         }
 
         /** Whether the member has a leader and serves reads. */
-        public boolean well() {
-            return readTrouble.isEmpty() && status.leader() != 0;
+        public boolean isHealthy() {
+            return readFailure.isEmpty() && status.leader() != 0;
         }
     }
 

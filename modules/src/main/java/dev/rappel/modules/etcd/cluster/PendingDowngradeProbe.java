@@ -15,10 +15,10 @@ import java.util.List;
  */
 public final class PendingDowngradeProbe {
     /** The maximum number of attempts to get a definite answer. */
-    public static final int TRIES = 5;
+    public static final int MAX_ATTEMPTS = 5;
 
     /** Help for a pending downgrade; etcdctl 3.5 has no such command. */
-    public static final String CALL_OFF =
+    public static final String CANCEL_HELP =
             "cancel it with etcdctl 3.6 or later: etcdctl downgrade cancel; the command reports a timeout but succeeds";
 
     private static final MinorVersion V3_5 = new MinorVersion(3, 5);
@@ -42,7 +42,7 @@ public final class PendingDowngradeProbe {
                 state.voters(host.partitionHosts()).stream()
                         .filter(h -> state.on(h.name()).filter(m -> compare(m) == 0).isPresent())
                         .toList();
-        for (int i = 0; i < TRIES && !voters.isEmpty(); i++) {
+        for (int i = 0; i < MAX_ATTEMPTS && !voters.isEmpty(); i++) {
             if (i > 0) {
                 host.pause(RETRY_DELAY);
             }

@@ -30,15 +30,15 @@ public final class QuorumGuard {
      * unhealthy peers, provided that the rest form a quorum or the cluster is already unavailable.
      * A member that serves no clients may still cast a vote that the quorum needs.
      */
-    public static GuardVerdict back(HostAccess host, MemberAccessByHost connections)
+    public static GuardVerdict rollbackVerdict(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return judgeBack(ClusterSurvey.beyondPlay(host, connections), host.name());
+        return judgeRollback(ClusterSurvey.beyondPlay(host, connections), host.name());
     }
 
     /** Applies the rollback check to a given state. */
-    static GuardVerdict judgeBack(ClusterState state, String host) {
+    static GuardVerdict judgeRollback(ClusterState state, String host) {
         GuardVerdict verdict = judge(state, host);
-        boolean served = state.answered().stream().anyMatch(MemberReport.Answered::well);
+        boolean served = state.answered().stream().anyMatch(MemberReport.Answered::isHealthy);
         return served && !state.hasQuorumWithout(host)
                 ? verdict
                 : new GuardVerdict.Allowed(verdict.seen());
@@ -47,7 +47,7 @@ public final class QuorumGuard {
     /** Decides from a given state whether this host's member may be stopped. */
     public static GuardVerdict judge(ClusterState state, String host) {
         GuardVerdict verdict = judgeQuorum(state, host);
-        return isToHandOver(state, host)
+        return needsLeadershipTransfer(state, host)
                 ? new GuardVerdict.Denied(
                         GuardVerdict.Reason.LEADER,
                         host + " is the leader",
@@ -58,7 +58,7 @@ public final class QuorumGuard {
     }
 
     /** Whether leadership is the only reason that this host's member cannot be stopped. */
-    public static boolean isToHandOver(ClusterState state, String host) {
+    public static boolean needsLeadershipTransfer(ClusterState state, String host) {
         return judgeQuorum(state, host) instanceof GuardVerdict.Allowed
                 && state.voters().size() > 1
                 && state.on(host).filter(s -> s.status().leads()).isPresent();
@@ -73,14 +73,14 @@ public final class QuorumGuard {
         List<String> unhealthy = new ArrayList<>();
         for (ListedMember voter : voters) {
             Optional<MemberReport.Answered> seen = state.byId(voter.id());
-            if (seen.filter(MemberReport.Answered::well).isPresent()) {
+            if (seen.filter(MemberReport.Answered::isHealthy).isPresent()) {
                 healthy.add(seen.get().host());
             } else if (seen.isEmpty() || !seen.get().host().equals(host)) {
                 unhealthy.add(
                         seen.map(MemberReport::host).orElseGet(() -> voterName(state, voter)));
             }
         }
-        Value.Fields values = values(state, voters.size(), needed, healthy, unhealthy);
+        Value.MapValue values = values(state, voters.size(), needed, healthy, unhealthy);
         if (!state.isOneCluster()) {
             return new GuardVerdict.Denied(
                     GuardVerdict.Reason.UNKNOWN_STATE,
@@ -155,7 +155,7 @@ public final class QuorumGuard {
                 .orElseGet(() -> voter.name() + " (" + MemberStatus.hex(voter.id()) + ")");
     }
 
-    private static Value.Fields values(
+    private static Value.MapValue values(
             ClusterState state,
             int voters,
             int needed,

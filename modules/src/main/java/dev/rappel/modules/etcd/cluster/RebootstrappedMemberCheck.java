@@ -50,7 +50,7 @@ final class RebootstrappedMemberCheck {
         return new ClusterProblem(
                 alone.host(),
                 "lost its data and formed a cluster of its own; the others still list it as "
-                        + ClusterHealthCheck.named(before),
-                ClusterHealthCheck.replace(state, MemberStatus.hex(before.id())));
+                        + ClusterHealthCheck.describe(before),
+                ClusterHealthCheck.replaceHelp(state, MemberStatus.hex(before.id())));
     }
 }

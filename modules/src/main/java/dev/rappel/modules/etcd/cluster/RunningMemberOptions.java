@@ -24,14 +24,14 @@ import org.yaml.snakeyaml.error.YAMLException;
  *
  * @param process the PID and start time of the process
  * @param options the values by flag name, without leading dashes
- * @param folder the working directory
+ * @param workingDirectory the working directory
  * @param listening the listening sockets; set only if the configuration file has changed since the
  *     member started
  */
 record RunningMemberOptions(
         String process,
         Map<String, String> options,
-        String folder,
+        String workingDirectory,
         List<ListeningSocket> listening) {
     /** A placeholder for when the member's options are not needed. */
     static final RunningMemberOptions NONE = new RunningMemberOptions("", Map.of(), "/", List.of());
@@ -226,7 +226,7 @@ record RunningMemberOptions(
     }
 
     String absolute(String path) {
-        return path.startsWith("/") ? path : folder + "/" + path;
+        return path.startsWith("/") ? path : workingDirectory + "/" + path;
     }
 
     /**

@@ -45,7 +45,7 @@ public final class StatusPoller implements AutoCloseable {
     }
 
     /** Waits until the status of every member matches, for at most one second. */
-    public void rest() throws InterruptedException {
+    public void awaitMatch() throws InterruptedException {
         Countdown countdown = new Countdown(MAX_WAIT);
         do {
             host.pause(POLL_INTERVAL);

@@ -36,7 +36,7 @@ final class ConfigFileRewriter {
     private final KnownOptions after;
     private final Map<String, List<TextEdit>> edits = new LinkedHashMap<>();
     private final List<String> lines = new ArrayList<>();
-    private Optional<Refusal> trouble = Optional.empty();
+    private Optional<Refusal> refusal = Optional.empty();
     private String heading = HEADING;
 
     ConfigFileRewriter(
@@ -53,7 +53,7 @@ final class ConfigFileRewriter {
                 outcomes.stream()
                         .anyMatch(o ->
                                 o.changed()
-                                        && o.setting().place() instanceof SettingLocation.Running);
+                                        && o.setting().location() instanceof SettingLocation.Running);
         for (ConfigTranslator.Outcome outcome : outcomes) {
             if (outcome.changed()) {
                 change(outcome);
@@ -94,21 +94,21 @@ final class ConfigFileRewriter {
                                                 + given.value().orElse(""))));
     }
 
-    Optional<Refusal> trouble() {
-        return trouble;
+    Optional<Refusal> refusal() {
+        return refusal;
     }
 
     private void change(ConfigTranslator.Outcome outcome) {
         List<TextEdit> all =
-                switch (outcome.setting().place()) {
-                    case SettingLocation.Flag flag -> flag.rewrite(outcome.instead());
+                switch (outcome.setting().location()) {
+                    case SettingLocation.Flag flag -> flag.rewrite(outcome.replacements());
                     case SettingLocation.UnitVariable variable ->
-                            variable.rewrite(outcome.instead());
+                            variable.rewrite(outcome.replacements());
                     case SettingLocation.FileVariable variable ->
-                            variable.rewrite(outcome.instead());
-                    case SettingLocation.FileKey key -> key.rewrite(outcome.instead());
+                            variable.rewrite(outcome.replacements());
+                    case SettingLocation.FileKey key -> key.rewrite(outcome.replacements());
                     case SettingLocation.ManifestFlag flag ->
-                            flag.rewrite(outcome.setting().value(), outcome.instead());
+                            flag.rewrite(outcome.setting().value(), outcome.replacements());
                     case SettingLocation.Running _ -> List.of();
                 };
         edit(all);
@@ -122,7 +122,7 @@ final class ConfigFileRewriter {
     private void bypassWrapper() {
         Optional<ConfigSources.Running> process = config.source().process();
         if (!config.wrapper() || process.isEmpty()) {
-            trouble =
+            refusal =
                     Optional.of(
                             new Refusal(
                                     "the command line",
@@ -140,7 +140,7 @@ final class ConfigFileRewriter {
         List<String> words = new ArrayList<>();
         words.add(UnitWordSplitter.literal(process.get().command().getFirst()));
         for (ConfigTranslator.Outcome outcome : outcomes) {
-            if (outcome.setting().place() instanceof SettingLocation.Running) {
+            if (outcome.setting().location() instanceof SettingLocation.Running) {
                 flagsOf(outcome).forEach(flag -> words.add(UnitWordSplitter.literal(flag)));
             }
         }
@@ -156,11 +156,11 @@ final class ConfigFileRewriter {
     private void unsetShadowed() {
         Set<String> given = UnitEnvironment.of(config.source(), units()).values().keySet();
         outcomes.stream()
-                .filter(o -> o.setting().place() instanceof SettingLocation.Running)
+                .filter(o -> o.setting().location() instanceof SettingLocation.Running)
                 .flatMap(o ->
                         Stream.concat(
                                 Stream.of(o.setting().name()),
-                                o.instead().stream().map(ReplacementOption::name)))
+                                o.replacements().stream().map(ReplacementOption::name)))
                 .map(ReplacementOption::variable)
                 .filter(given::contains)
                 .distinct()
@@ -191,8 +191,8 @@ final class ConfigFileRewriter {
                 .filter(v -> v.startsWith("GO") || v.startsWith("ETCD_UNSUPPORTED_ARCH="))
                 .filter(v -> units.stream().noneMatch(u -> u.variables().contains(v)))
                 .forEach(v -> lines.add("Environment=" + UnitWordSplitter.literal(v)));
-        if (!process.folder().equals("/")) {
-            lines.add("WorkingDirectory=" + process.folder().replace("%", "%%"));
+        if (!process.workingDirectory().equals("/")) {
+            lines.add("WorkingDirectory=" + process.workingDirectory().replace("%", "%%"));
         }
         boolean named = units.stream().anyMatch(u -> !u.service("User").isEmpty());
         if (!named && !process.owner().startsWith("0:")) {
@@ -294,7 +294,7 @@ final class ConfigFileRewriter {
 
     private Stream<SettingLocation.FileKey> keys() {
         return config.settings().stream()
-                .map(ConfigSetting::place)
+                .map(ConfigSetting::location)
                 .filter(SettingLocation.FileKey.class::isInstance)
                 .map(SettingLocation.FileKey.class::cast);
     }
@@ -356,7 +356,7 @@ final class ConfigFileRewriter {
                                             || after.knowsFlag(outcome.setting().name())));
             if (counts && !outcome.setting().name().equals("version")) {
                 flagsOf(outcome).stream()
-                        .filter(f -> !SpecifierExpansion.isOpen(f))
+                        .filter(f -> !SpecifierExpansion.hasUnexpanded(f))
                         .forEach(flags::add);
             }
         }
@@ -369,7 +369,7 @@ final class ConfigFileRewriter {
     private static List<String> flagsOf(ConfigTranslator.Outcome outcome) {
         ConfigSetting setting = outcome.setting();
         return outcome.changed()
-                ? outcome.instead().stream()
+                ? outcome.replacements().stream()
                         .map(g -> "--" + g.name() + "=" + g.value().orElse(setting.value()))
                         .toList()
                 : List.of("--" + setting.name() + "=" + setting.value());

@@ -6,9 +6,9 @@ package dev.rappel.modules.etcd.config;
  * @param name the flag name, regardless of the form
  * @param value the value, expanded as far as possible without systemd; {@code true} for a bare flag
  * @param form how it is set
- * @param place where it is set
+ * @param location where it is set
  */
-public record ConfigSetting(String name, String value, Form form, SettingLocation place) {
+public record ConfigSetting(String name, String value, Form form, SettingLocation location) {
     /** The form in which an option is given. */
     public enum Form {
         FLAG,

@@ -37,11 +37,11 @@ public record ConfigSources(
      *
      * @param command the command line, starting with the binary
      * @param environment the relevant variables, as {@code NAME=value}
-     * @param folder the working directory
+     * @param workingDirectory the working directory
      * @param owner the UID and GID, such as {@code 0:0}
      */
     public record Running(
-            List<String> command, List<String> environment, String folder, String owner) {
+            List<String> command, List<String> environment, String workingDirectory, String owner) {
         public Running {
             command = List.copyOf(command);
             environment = List.copyOf(environment);

@@ -29,7 +29,7 @@ public final class ConfigTranslator {
     private final Map<String, String> newGates = new LinkedHashMap<>();
 
     /** The result for one setting: unchanged, or replaced by zero or more options. */
-    record Outcome(ConfigSetting setting, boolean changed, List<ReplacementOption> instead) {}
+    record Outcome(ConfigSetting setting, boolean changed, List<ReplacementOption> replacements) {}
 
     private ConfigTranslator(MemberConfig config, MinorVersion from, MinorVersion to) {
         this.config = config;
@@ -38,11 +38,11 @@ public final class ConfigTranslator {
         before = KnownOptions.of(from);
         after = KnownOptions.of(to);
         rules = TranslationRules.of(from, to);
-        ruleTargets = rules.made();
+        ruleTargets = rules.targetNames();
     }
 
     /** Whether translation tables exist for this version step. */
-    public static boolean knows(MinorVersion from, MinorVersion to) {
+    public static boolean supports(MinorVersion from, MinorVersion to) {
         return from.equals(to) ? KnownOptions.isKnown(from) : TranslationRules.has(from, to);
     }
 
@@ -50,7 +50,7 @@ public final class ConfigTranslator {
      * Translates a configuration. Within one minor version nothing changes, but the flags are still
      * returned for the binary to validate.
      *
-     * @throws IllegalArgumentException if {@link #knows} returns false
+     * @throws IllegalArgumentException if {@link #supports} returns false
      */
     public static ConfigTranslation translate(
             MemberConfig config, MinorVersion from, MinorVersion to) {
@@ -61,14 +61,14 @@ public final class ConfigTranslator {
                     new ConfigFileRewriter(config, kept, List.of(), KnownOptions.of(to));
             return new ConfigTranslation(List.of(), List.of(), List.of(), rewriter.flags());
         }
-        if (!knows(from, to)) {
+        if (!supports(from, to)) {
             throw new IllegalArgumentException("no translation tables from " + from + " to " + to);
         }
         return new ConfigTranslator(config, from, to).translate();
     }
 
     private ConfigTranslation translate() {
-        config.trouble()
+        config.parseError()
                 .ifPresent(why ->
                         refusals.add(
                                 new Refusal(
@@ -88,7 +88,7 @@ public final class ConfigTranslator {
         if (!refusals.isEmpty()) {
             return new ConfigTranslation(rewrites, refusals, List.of(), List.of());
         }
-        rewriter.trouble().ifPresent(refusals::add);
+        rewriter.refusal().ifPresent(refusals::add);
         return new ConfigTranslation(
                 rewrites,
                 refusals,
@@ -128,7 +128,7 @@ public final class ConfigTranslator {
                 newGates.put(rule.get().to(), setting.value());
                 rewrites.add(
                         new Rewrite(
-                                setting.place().path(),
+                                setting.location().path(),
                                 setting.written(),
                                 "feature-gates=" + rule.get().to() + "=" + setting.value(),
                                 why));
@@ -238,21 +238,21 @@ public final class ConfigTranslator {
                         refuse(setting, rule.get().why());
                     } else {
                         rewrites.add(
-                                new Rewrite(setting.place().path(), written, "", rule.get().why()));
+                                new Rewrite(setting.location().path(), written, "", rule.get().why()));
                     }
                 }
                 case UNGATE -> {
                     instead.add(given(rule.get().to(), Optional.of(gate.getValue())));
                     rewrites.add(
                             new Rewrite(
-                                    setting.place().path(),
+                                    setting.location().path(),
                                     written,
                                     rule.get().to() + "=" + gate.getValue(),
                                     rule.get().why()));
                 }
                 default ->
                         rewrites.add(
-                                new Rewrite(setting.place().path(), written, "", rule.get().why()));
+                                new Rewrite(setting.location().path(), written, "", rule.get().why()));
             }
         }
         if (!changed) {
@@ -342,7 +342,7 @@ public final class ConfigTranslator {
                 .filter(o -> !file || o.setting().form() == ConfigSetting.Form.KEY)
                 .anyMatch(o ->
                         o.changed()
-                                ? o.instead().stream().anyMatch(g -> g.name().equals(name))
+                                ? o.replacements().stream().anyMatch(g -> g.name().equals(name))
                                 : o.setting().name().equals(name));
     }
 
@@ -366,9 +366,9 @@ public final class ConfigTranslator {
                                         instead.getFirst().name(),
                                         instead.getFirst().value().orElse(setting.value()),
                                         setting.form(),
-                                        setting.place())
+                                        setting.location())
                                 .written();
-        rewrites.add(new Rewrite(setting.place().path(), setting.written(), to, why));
+        rewrites.add(new Rewrite(setting.location().path(), setting.written(), to, why));
         return new Outcome(setting, true, instead);
     }
 
@@ -376,7 +376,7 @@ public final class ConfigTranslator {
         refusals.add(
                 new Refusal(
                         setting.written(),
-                        Objects.requireNonNull(setting.place()).at(),
+                        Objects.requireNonNull(setting.location()).at(),
                         why,
                         "change or remove it manually on all members, restart them, and try again"));
         return keep(setting);

@@ -20,18 +20,18 @@ public final class FileValueCheck {
      * Describes the first wrong value, with its location and the expected type; empty if there is
      * none.
      */
-    public static Optional<String> mistake(MemberConfig config, MinorVersion minor) {
+    public static Optional<String> firstError(MemberConfig config, MinorVersion minor) {
         KnownOptions table = KnownOptions.of(minor);
         return config.settings().stream()
-                .flatMap(setting -> mistake(setting, table).stream())
+                .flatMap(setting -> firstError(setting, table).stream())
                 .findFirst();
     }
 
-    private static Optional<String> mistake(ConfigSetting setting, KnownOptions table) {
+    private static Optional<String> firstError(ConfigSetting setting, KnownOptions table) {
         KnownOptions.Option option = table.flags().get(setting.name());
         return option != null
                         && !option.type().equals("map")
-                        && setting.place() instanceof SettingLocation.FileKey key
+                        && setting.location() instanceof SettingLocation.FileKey key
                         && table.keyOf(setting.name()).filter(key.key()::equals).isPresent()
                 ? expectedType(
                                 table.option(setting.name(), Optional.empty()),

@@ -22,7 +22,7 @@ record KnownOptions(
         Set<String> keys,
         Map<String, String> flagOfKey) {
 
-    record Option(String byDefault, String type) {}
+    record Option(String defaultValue, String type) {}
 
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
@@ -88,7 +88,7 @@ record KnownOptions(
 
     /** Whether setting this value is equivalent to leaving the option unset. */
     boolean isDefault(String name, String value) {
-        String byDefault = Optional.ofNullable(flags.get(name)).map(Option::byDefault).orElse("");
+        String byDefault = Optional.ofNullable(flags.get(name)).map(Option::defaultValue).orElse("");
         return value.isEmpty()
                 || value.equals(byDefault)
                 || (byDefault.isEmpty() && value.equals("false"));

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param program the executable that the unit starts
  * @param wrapper whether that executable is a wrapper around etcd
  * @param configFile the YAML file, which overrides all flags and variables
- * @param trouble why the configuration could not be parsed, if so
+ * @param parseError why the configuration could not be parsed, if so
  */
 public record MemberConfig(
         ConfigSources source,
@@ -23,7 +23,7 @@ public record MemberConfig(
         String program,
         boolean wrapper,
         Optional<String> configFile,
-        Optional<String> trouble) {
+        Optional<String> parseError) {
 
     public MemberConfig {
         settings = List.copyOf(settings);
@@ -98,7 +98,7 @@ public record MemberConfig(
                         manifest.imageName().orElse(""),
                         false,
                         manifest.flags(),
-                        manifest.trouble().map(why -> manifest.path() + ": " + why));
+                        manifest.parseError().map(why -> manifest.path() + ": " + why));
             }
             Optional<Exec> exec = exec();
             if (exec.isEmpty()) {
@@ -266,7 +266,7 @@ public record MemberConfig(
                                                     s.value(), source.specifiers()),
                                             values),
                                     s.form(),
-                                    s.place()))
+                                    s.location()))
                     .toList();
         }
 

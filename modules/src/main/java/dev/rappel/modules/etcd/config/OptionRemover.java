@@ -26,8 +26,8 @@ public final class OptionRemover {
                 new ConfigFileRewriter(config, outcomes, List.of(), KnownOptions.of(minor));
         return new ConfigTranslation(
                 List.of(),
-                rewriter.trouble().stream().toList(),
-                rewriter.trouble().isEmpty() ? rewriter.files() : List.of(),
+                rewriter.refusal().stream().toList(),
+                rewriter.refusal().isEmpty() ? rewriter.files() : List.of(),
                 rewriter.flags());
     }
 }

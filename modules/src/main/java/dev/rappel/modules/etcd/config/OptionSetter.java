@@ -26,7 +26,7 @@ public final class OptionSetter {
             MemberConfig config, MinorVersion minor, Map<String, String> wanted, String why) {
         KnownOptions table = KnownOptions.of(minor);
         List<Refusal> refusals = new ArrayList<>();
-        config.trouble()
+        config.parseError()
                 .ifPresent(trouble ->
                         refusals.add(
                                 new Refusal(
@@ -84,10 +84,10 @@ public final class OptionSetter {
                                     config.setting(setting.name()).equals(Optional.of(setting)));
             value.ifPresent(now -> {
                 ConfigSetting written =
-                        new ConfigSetting(setting.name(), now, setting.form(), setting.place());
+                        new ConfigSetting(setting.name(), now, setting.form(), setting.location());
                 rewrites.add(
                         new Rewrite(
-                                setting.place().path(),
+                                setting.location().path(),
                                 setting.written(),
                                 written.written(),
                                 reason.apply(setting.name(), now)));
@@ -107,7 +107,7 @@ public final class OptionSetter {
             }
         });
         ConfigFileRewriter rewriter = new ConfigFileRewriter(config, outcomes, added, table);
-        rewriter.trouble().ifPresent(refusals::add);
+        rewriter.refusal().ifPresent(refusals::add);
         return new ConfigTranslation(
                 rewrites,
                 refusals,

@@ -58,7 +58,7 @@ record ParsedConfigFile(
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<YamlNode> node = YamlReader.read(source, YamlReader.Dialect.VARIABLES, problems);
         if (node.isEmpty() || problems.hasErrors()) {
-            return new ParsedConfigFile(path, text, List.of(), Optional.of(mistake(problems)));
+            return new ParsedConfigFile(path, text, List.of(), Optional.of(firstError(problems)));
         }
         if (!(node.get() instanceof YamlNode.Mapping mapping)) {
             return new ParsedConfigFile(
@@ -74,7 +74,7 @@ record ParsedConfigFile(
     }
 
     /** Describes the first parse error, with its line number. */
-    static String mistake(DiagnosticCollector problems) {
+    static String firstError(DiagnosticCollector problems) {
         return problems.sorted().stream()
                 .findFirst()
                 .map(d -> d.span().map(at -> "line " + at.line() + ": ").orElse("") + d.title())

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  *
  * @param image the image of the etcd container
  * @param command the container's command line, starting with the binary
- * @param trouble why the manifest could not be parsed, if so
+ * @param parseError why the manifest could not be parsed, if so
  */
 public record ParsedPodManifest(
         String path,
         String text,
         Optional<YamlNode.Scalar> image,
         List<YamlNode.Scalar> command,
-        Optional<String> trouble) {
+        Optional<String> parseError) {
     public ParsedPodManifest {
         command = List.copyOf(command);
     }
@@ -32,7 +32,7 @@ public record ParsedPodManifest(
         Optional<YamlNode> root =
                 YamlReader.read(new SourceText(path, text), YamlReader.Dialect.VARIABLES, problems);
         if (root.isEmpty() || problems.hasErrors()) {
-            return unreadable(path, text, ParsedConfigFile.mistake(problems));
+            return unreadable(path, text, ParsedConfigFile.firstError(problems));
         }
         return items(child(child(root, "spec"), "containers"))
                 .filter(container -> isEtcd(command(container)))

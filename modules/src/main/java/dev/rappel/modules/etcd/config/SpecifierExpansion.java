@@ -75,7 +75,7 @@ final class SpecifierExpansion {
     }
 
     /** Whether the value appears to contain an unexpanded variable or specifier. */
-    static boolean isOpen(String value) {
+    static boolean hasUnexpanded(String value) {
         return UNEXPANDED.matcher(value).find();
     }
 }

@@ -5,13 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Replaces a range of a file. Offsets refer to the original text. */
-record TextEdit(String path, int start, int end, String instead) {
+record TextEdit(String path, int start, int end, String replacement) {
     /** Applies all edits to the text of one file. Only deletions may overlap. */
     static String apply(String text, List<TextEdit> edits) {
         StringBuilder out = new StringBuilder();
         int done = 0;
         for (TextEdit edit : merged(text, edits)) {
-            out.append(text, done, edit.start()).append(edit.instead());
+            out.append(text, done, edit.start()).append(edit.replacement());
             done = edit.end();
         }
         return out.append(text, done, text.length()).toString();
@@ -41,7 +41,7 @@ record TextEdit(String path, int start, int end, String instead) {
      * the space after them must be removed as well.
      */
     private TextEdit with(TextEdit next, String text) {
-        if (!instead.isEmpty() || !next.instead.isEmpty()) {
+        if (!replacement.isEmpty() || !next.replacement.isEmpty()) {
             throw new IllegalStateException("overlapping edits in " + path);
         }
         int to = Math.max(end, next.end);

@@ -100,7 +100,7 @@ record TranslationRules(List<Rule> all) {
      * Returns the option names that these rules produce, which a partly translated configuration
      * may already contain.
      */
-    Set<String> made() {
+    Set<String> targetNames() {
         return all.stream()
                 .filter(r -> r.op() != Op.GATE && r.op() != Op.ALL_GATES && !r.to().isEmpty())
                 .map(Rule::toName)

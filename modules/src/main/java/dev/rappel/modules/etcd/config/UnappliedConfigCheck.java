@@ -47,7 +47,7 @@ public final class UnappliedConfigCheck {
             Map<String, String> configured,
             Map<String, String> actual,
             Map<String, String> inherited) {
-        if (configured.values().stream().anyMatch(SpecifierExpansion::isOpen)) {
+        if (configured.values().stream().anyMatch(SpecifierExpansion::hasUnexpanded)) {
             return false;
         }
         Map<String, String> all = new HashMap<>(inherited);

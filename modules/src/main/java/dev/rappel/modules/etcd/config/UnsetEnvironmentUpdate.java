@@ -8,10 +8,10 @@ import java.util.Set;
 /**
  * Keeps {@code UnsetEnvironment=}, which overrides every assignment, consistent with a translation.
  *
- * @param here the variables that are set afterwards
- * @param gone the variables that are removed
+ * @param kept the variables that are set afterwards
+ * @param removed the variables that are removed
  */
-record UnsetEnvironmentUpdate(Set<String> here, Set<String> gone) {
+record UnsetEnvironmentUpdate(Set<String> kept, Set<String> removed) {
     static UnsetEnvironmentUpdate of(
             List<ConfigTranslator.Outcome> outcomes, List<ReplacementOption> added) {
         Set<String> here = new LinkedHashSet<>();
@@ -20,7 +20,7 @@ record UnsetEnvironmentUpdate(Set<String> here, Set<String> gone) {
             if (outcome.setting().form() == ConfigSetting.Form.VARIABLE) {
                 (outcome.changed() ? gone : here)
                         .add(ReplacementOption.variable(outcome.setting().name()));
-                outcome.instead()
+                outcome.replacements()
                         .forEach(given -> here.add(ReplacementOption.variable(given.name())));
             }
         }
@@ -33,7 +33,7 @@ record UnsetEnvironmentUpdate(Set<String> here, Set<String> gone) {
      * Returns the removed variables that a package-owned unit sets, which the drop-in must unset.
      */
     List<String> over(ParsedUnitFile unit) {
-        return gone.stream()
+        return removed.stream()
                 .filter(name -> unit.variables().stream().anyMatch(v -> v.startsWith(name + "=")))
                 .toList();
     }
@@ -43,7 +43,7 @@ record UnsetEnvironmentUpdate(Set<String> here, Set<String> gone) {
         List<TextEdit> edits = new ArrayList<>();
         for (ParsedUnitFile.Directive directive : unit.service("UnsetEnvironment")) {
             List<UnitWord> words = unit.words(directive);
-            List<UnitWord> back = words.stream().filter(w -> here.contains(w.value())).toList();
+            List<UnitWord> back = words.stream().filter(w -> kept.contains(w.value())).toList();
             boolean all = back.size() == words.size();
             back.forEach(word ->
                     edits.addAll(

@@ -123,7 +123,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                             + target
                             + " already; etcd can enable it again only when all members run "
                             + target.next(),
-                    "roll those members back first: " + target.next().playbookBack());
+                    "roll those members back first: " + target.next().rollbackPlaybook());
         }
         return new Change.Some<>(
                 List.of(
@@ -180,7 +180,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<DowngradeArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<DowngradeArguments> call, Act act)
             throws Failure, InterruptedException {
         DowngradeArguments args = call.args();
         DowngradeSwitch switching =
@@ -209,7 +209,7 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
     }
 
     @Override
-    public Value.Fields result(ClusterState state, ModuleCall<DowngradeArguments> call) {
+    public Value.MapValue result(ClusterState state, ModuleCall<DowngradeArguments> call) {
         return new ResultBuilder()
                 .put("enabled", DowngradeProgress.isOn(state))
                 .put("target", DowngradeProgress.target(state).orElse(""))

@@ -24,7 +24,7 @@ final class DowngradeProgress {
                     && !is(status.version(), target)) {
                 found.add(new ClusterProblem(a.host(), "has not seen the downgrade yet", ""));
             }
-            if (tellsStorage(status.version()) && !is(status.storage().orElse(""), target)) {
+            if (reportsStorageVersion(status.version()) && !is(status.storage().orElse(""), target)) {
                 found.add(
                         new ClusterProblem(
                                 a.host(),
@@ -111,7 +111,7 @@ final class DowngradeProgress {
         return state.answered().stream()
                 .allMatch(a ->
                         is(a.clusterVersion(), target)
-                                && (!tellsStorage(a.status().version())
+                                && (!reportsStorageVersion(a.status().version())
                                         || is(a.status().storage().orElse(""), target)));
     }
 
@@ -132,7 +132,7 @@ final class DowngradeProgress {
     /**
      * Whether this server version reports its storage version, as all that {@link #hasProtocol} do.
      */
-    static boolean tellsStorage(String version) {
+    static boolean reportsStorageVersion(String version) {
         return MinorVersion.parse(version).filter(DowngradeProgress::hasProtocol).isPresent();
     }
 

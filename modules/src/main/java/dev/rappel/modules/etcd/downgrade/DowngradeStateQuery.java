@@ -17,7 +17,7 @@ final class DowngradeStateQuery {
             throws Failure, InterruptedException {
         ClusterState seen = ClusterQuery.at(host, connections);
         return switch (PendingDowngradeProbe.pending(host, connections, seen)) {
-            case ON -> told(seen);
+            case ON -> withDowngradeEnabled(seen);
             case OFF -> seen;
             case UNKNOWN -> {
                 if (!seen.hasQuorum()) {
@@ -28,7 +28,7 @@ final class DowngradeStateQuery {
                                 "cannot determine whether a downgrade is enabled")
                         .why(
                                 "the 3.5 members did not respond in "
-                                        + PendingDowngradeProbe.TRIES
+                                        + PendingDowngradeProbe.MAX_ATTEMPTS
                                         + " attempts")
                         .help("check that the cluster has a stable leader, and run again");
             }
@@ -36,10 +36,10 @@ final class DowngradeStateQuery {
     }
 
     /** Marks the downgrade as enabled in each member's status, as 3.6 would report it. */
-    static ClusterState told(ClusterState seen) {
+    static ClusterState withDowngradeEnabled(ClusterState seen) {
         MemberStatus.Downgrade on = new MemberStatus.Downgrade(true, "3.5");
         return new ClusterState(
-                seen.seen().stream()
+                seen.reports().stream()
                         .map(s ->
                                 s instanceof MemberReport.Answered a
                                         ? a.with(a.status().with(on))

@@ -44,10 +44,10 @@ final class DowngradeSwitch {
         return seen.voters(host.partitionHosts()).stream()
                 .filter(voter ->
                         seen.on(voter.name())
-                                .filter(a -> DowngradeProgress.tellsStorage(a.status().version()))
+                                .filter(a -> DowngradeProgress.reportsStorageVersion(a.status().version()))
                                 .isPresent())
                 .findFirst()
-                .orElseGet(() -> seen.speaker(host));
+                .orElseGet(() -> seen.voterHost(host));
     }
 
     void enable(MinorVersion target) throws Failure, InterruptedException {
@@ -60,7 +60,7 @@ final class DowngradeSwitch {
                         StatusPoller.of(
                                 host, connections, s -> DowngradeProgress.isLowered(s, target))) {
             MemberStatus status = rpc.status();
-            if (!DowngradeProgress.tellsStorage(status.version())) {
+            if (!DowngradeProgress.reportsStorageVersion(status.version())) {
                 throw Failure.of(Failure.Kind.REFUSED, "cannot enable the downgrade")
                         .why(
                                 speaker.name()
@@ -118,7 +118,7 @@ final class DowngradeSwitch {
                     nudge(rpc);
                 }
                 host.reportProgress("downgrading: " + ClusterProblem.seen(missing));
-                poller.rest();
+                poller.awaitMatch();
             }
         }
     }
@@ -158,7 +158,7 @@ final class DowngradeSwitch {
                             "perhaps a downgrade was cancelled while some members ran "
                                     + target
                                     + ": first roll them back with "
-                                    + target.next().playbookBack())
+                                    + target.next().rollbackPlaybook())
                     : e;
         }
     }
@@ -196,12 +196,12 @@ final class DowngradeSwitch {
                         host,
                         connections,
                         s ->
-                                DowngradeProgress.tellsStorage(s.version())
+                                DowngradeProgress.reportsStorageVersion(s.version())
                                         && !DowngradeProgress.isOn(s))) {
             Poller.until(
                     host,
                     timeout,
-                    poller::rest,
+                    poller::awaitMatch,
                     "the downgrade to " + target + " is not finished",
                     () ->
                             DowngradeProgress.untilFinished(
@@ -224,7 +224,7 @@ final class DowngradeSwitch {
             rpc.downgrade(DowngradeAction.CANCEL, "", Duration.ofSeconds(60));
         } catch (Failure e) {
             if (seen.answered().stream()
-                    .anyMatch(a -> DowngradeProgress.tellsStorage(a.status().version()))) {
+                    .anyMatch(a -> DowngradeProgress.reportsStorageVersion(a.status().version()))) {
                 throw e;
             }
             // 3.5 never responds to this request; the loop below checks the result.
@@ -272,7 +272,7 @@ final class DowngradeSwitch {
             state.answered().stream()
                     .filter(a ->
                             !DowngradeProgress.is(a.clusterVersion(), minors.getFirst())
-                                    || (DowngradeProgress.tellsStorage(a.status().version())
+                                    || (DowngradeProgress.reportsStorageVersion(a.status().version())
                                             && !DowngradeProgress.is(
                                                     a.status().storage().orElse(""),
                                                     minors.getFirst())))

@@ -113,7 +113,7 @@ public final class RaftSnapshotModule
                         .filter(to::equals)
                         .isPresent();
         VersionNumber next = RollbackVersion.of(member, to, release).orElse(oldest(to));
-        return !runs && UnreadableWalEntries.stop(host, member, next);
+        return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
     }
 
     /** Assumes the oldest patch release when the actual one is unknown. */
@@ -165,7 +165,7 @@ public final class RaftSnapshotModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<RaftSnapshotArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<RaftSnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
         DowngradeSwitch switching =
                 new DowngradeSwitch(
@@ -184,7 +184,7 @@ public final class RaftSnapshotModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<RaftSnapshotArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<RaftSnapshotArguments> call) {
         return ModuleCall.nothing();
     }
 }

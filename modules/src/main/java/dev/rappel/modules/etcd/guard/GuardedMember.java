@@ -126,7 +126,7 @@ record GuardedMember(
     private static Optional<String> refusal(HostAccess host, MemberAccessByHost connections)
             throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            var _ = rpc.ownRead(READ_TIMEOUT);
+            var _ = rpc.serializableRead(READ_TIMEOUT);
             return Optional.empty();
         } catch (Failure failure) {
             return MemberReason.of(failure) == MemberReason.LOGIN_NEEDED
@@ -150,7 +150,7 @@ record GuardedMember(
                                                     ? new Problem(
                                                             MemberReason.NO_LEADER,
                                                             "it has no leader")
-                                                    : answered.readTrouble()
+                                                    : answered.readFailure()
                                                             .map(failure ->
                                                                     new Problem(
                                                                             failure.reason(),
@@ -290,7 +290,7 @@ record GuardedMember(
             throws InterruptedException {
         if (host.partitionHosts().size() >= state.listed().size()
                 || state.on(host.name()).isEmpty()
-                || !state.answered().stream().allMatch(MemberReport.Answered::well)) {
+                || !state.answered().stream().allMatch(MemberReport.Answered::isHealthy)) {
             return Optional.empty();
         }
         for (ListedMember voter : state.voters()) {
@@ -383,7 +383,7 @@ record GuardedMember(
         MemberStatus now;
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             if (status.get().learner()) {
-                var _ = rpc.ownRead(READ_TIMEOUT);
+                var _ = rpc.serializableRead(READ_TIMEOUT);
             } else {
                 var _ = rpc.read(READ_TIMEOUT);
             }

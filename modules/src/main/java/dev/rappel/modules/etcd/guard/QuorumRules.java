@@ -39,12 +39,12 @@ final class QuorumRules {
         for (ListedMember voter : voters) {
             if (!self.equals(Optional.of(voter.id()))) {
                 boolean isHealthy =
-                        state.byId(voter.id()).filter(MemberReport.Answered::well).isPresent();
+                        state.byId(voter.id()).filter(MemberReport.Answered::isHealthy).isPresent();
                 (stopped.contains(voter.id()) ? leftDown : isHealthy ? healthy : unhealthy)
                         .add(state.name(voter.id()));
             }
         }
-        Value.Fields seen =
+        Value.MapValue seen =
                 new ResultBuilder()
                         .put("voters", voters.size())
                         .put("needed", needed)
@@ -104,7 +104,7 @@ final class QuorumRules {
      */
     static GuardVerdict judgeBlind(
             PeerCensus peers, ServiceMember.Situation situation, String cause, String remedy) {
-        Value.Fields seen =
+        Value.MapValue seen =
                 new ResultBuilder()
                         .put("queried", false)
                         .put("active_peers", peers.active())

@@ -38,7 +38,7 @@ public final class CertificateExpiryModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<CertificateExpiryArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<CertificateExpiryArguments> call) {
         return new ResultBuilder().put("ending", String.join("; ", state.ending)).fields();
     }
 }

@@ -85,7 +85,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
             long begin = System.nanoTime();
             DataComparison found = once(host, connections, cluster, deadline);
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
-            if (found.findings.isEmpty() || !isWorthAnother(took, tries)) {
+            if (found.findings.isEmpty() || !shouldRetry(took, tries)) {
                 return found;
             }
             host.reportProgress(ClusterProblem.seen(found.findings) + ": comparing them again");
@@ -99,7 +99,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
      *
      * @param tries the number of attempts so far
      */
-    static boolean isWorthAnother(Duration took, int tries) {
+    static boolean shouldRetry(Duration took, int tries) {
         return tries < MAX_ATTEMPTS && took.compareTo(SLOW_COMPARISON) > 0;
     }
 
@@ -116,7 +116,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                         all,
                         h -> {
                             try (EtcdClient rpc = MemberConnector.open(h, connections)) {
-                                return rpc.linearizableRead(EtcdClient.CALL);
+                                return rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
                             }
                         });
         long revision = revisions.stream().mapToLong(Long::longValue).min().orElse(0);
@@ -203,7 +203,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
     }
 
     /** Fails if the revision is lower than before, which means that writes were lost; pure. */
-    void holds(long before) throws Failure {
+    void checkNoWritesLost(long before) throws Failure {
         failIfAny(
                 "writes are lost",
                 revision >= before
@@ -245,7 +245,7 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
                                         + " at revision "
                                         + revision,
                                 majority
-                                        ? ClusterHealthCheck.replace(cluster, "ID")
+                                        ? ClusterHealthCheck.replaceHelp(cluster, "ID")
                                         : "find out which member is right, and replace the others"));
             }
         }

@@ -123,7 +123,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                         ? ClusterHealthCheck.alarms(cluster, a -> !a.isCorrupt())
                         : List.of();
         List<ClusterProblem> spare =
-                args.spareHosts() ? ClusterHealthCheck.strangers(cluster) : List.of();
+                args.spareHosts() ? ClusterHealthCheck.nonMemberHosts(cluster) : List.of();
         List<ClusterProblem> problems =
                 findings.stream().filter(f -> !alarms.contains(f) && !spare.contains(f)).toList();
         return problems.isEmpty()
@@ -186,7 +186,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                     "keys");
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<HealthArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<HealthArguments> call, Act act)
             throws Failure, InterruptedException {
         Poller.until(
                 host,
@@ -198,11 +198,11 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<HealthArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<HealthArguments> call) {
         ClusterState cluster = state.cluster;
         SequencedMap<String, Value> result = new LinkedHashMap<>();
-        result.put("members", new Value.Whole(cluster.listed().size()));
-        result.put("voters", new Value.Whole(cluster.voters().size()));
+        result.put("members", new Value.Int(cluster.listed().size()));
+        result.put("voters", new Value.Int(cluster.voters().size()));
         result.put(
                 "ids",
                 new Value.Text(
@@ -236,12 +236,12 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                                 .collect(Collectors.joining(","))));
         result.put(
                 "revision",
-                new Value.Whole(
+                new Value.Int(
                         cluster.answered().stream()
                                 .mapToLong(a -> a.status().revision())
                                 .max()
                                 .orElse(0)));
-        result.put("keys", new Value.Whole(state.keys));
-        return new Value.Fields(result);
+        result.put("keys", new Value.Int(state.keys));
+        return new Value.MapValue(result);
     }
 }

@@ -56,11 +56,11 @@ public final class HealthSpecs {
                                     "The version of the on-disk format; reported by 3.6 and later."),
                             new DeclaredOutput(
                                     "etcd.revision",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The current revision of the data."),
                             new DeclaredOutput(
                                     "etcd.db_size",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The size of the database file, in bytes."));
 
     public static final ModuleSpec<HealthArguments> HEALTH =
@@ -82,10 +82,10 @@ public final class HealthSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "members", ValueType.Simple.WHOLE, "The number of members."),
+                                    "members", ValueType.Simple.INT, "The number of members."),
                             new DeclaredOutput(
                                     "voters",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The number of voting members."),
                             new DeclaredOutput(
                                     "ids",
@@ -115,10 +115,10 @@ public final class HealthSpecs {
                                     "The active alarms, comma-separated; empty if there are none."),
                             new DeclaredOutput(
                                     "revision",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The current revision, which every write increases."),
                             new DeclaredOutput(
-                                    "keys", ValueType.Simple.WHOLE, "The number of keys."));
+                                    "keys", ValueType.Simple.INT, "The number of keys."));
 
     public static final ModuleSpec<VerifyArguments> VERIFY =
             ModuleSpec.of(
@@ -139,7 +139,7 @@ public final class HealthSpecs {
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "keys", ValueType.Simple.WHOLE, "The number of keys."));
+                                    "keys", ValueType.Simple.INT, "The number of keys."));
 
     public static final ModuleSpec<CertificateExpiryArguments> CERTIFICATES =
             ModuleSpec.of(

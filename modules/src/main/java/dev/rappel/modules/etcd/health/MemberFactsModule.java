@@ -51,7 +51,7 @@ public final class MemberFactsModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<MemberFactsArguments> call, Act act) {
+    public Value.MapValue act(HostAccess host, ModuleCall<MemberFactsArguments> call, Act act) {
         return ModuleCall.nothing();
     }
 
@@ -62,12 +62,12 @@ public final class MemberFactsModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<MemberFactsArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<MemberFactsArguments> call) {
         return ModuleCall.nothing();
     }
 
     @Override
-    public Value.Fields facts(State state) {
+    public Value.MapValue facts(State state) {
         ResultBuilder facts =
                 new ResultBuilder()
                         .put("etcd.answers", state.status.isPresent())

@@ -13,14 +13,14 @@ public final class Poller {
 
     /** Returns the current problems. */
     @FunctionalInterface
-    public interface Look {
+    public interface Probe {
         List<ClusterProblem> findings() throws Failure, InterruptedException;
     }
 
     /** Waits between two polls. */
     @FunctionalInterface
-    public interface Rest {
-        void rest() throws InterruptedException;
+    public interface Sleeper {
+        void sleep() throws InterruptedException;
     }
 
     /**
@@ -28,7 +28,7 @@ public final class Poller {
      * @param timeoutMessage the failure message if problems remain at the timeout
      */
     public static void until(
-            HostAccess host, Duration timeout, Duration pause, String timeoutMessage, Look probe)
+            HostAccess host, Duration timeout, Duration pause, String timeoutMessage, Probe probe)
             throws Failure, InterruptedException {
         until(host, timeout, () -> host.pause(pause), timeoutMessage, probe);
     }
@@ -38,7 +38,7 @@ public final class Poller {
      * @param timeoutMessage the failure message if problems remain at the timeout
      */
     public static void until(
-            HostAccess host, Duration timeout, Rest rest, String timeoutMessage, Look probe)
+            HostAccess host, Duration timeout, Sleeper rest, String timeoutMessage, Probe probe)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(timeout);
         while (true) {
@@ -52,7 +52,7 @@ public final class Poller {
                         .help(ClusterProblem.help(findings));
             }
             host.reportProgress("waiting " + countdown + ": " + ClusterProblem.seen(findings));
-            rest.rest();
+            rest.sleep();
         }
     }
 }

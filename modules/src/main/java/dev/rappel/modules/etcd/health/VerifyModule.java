@@ -50,7 +50,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
     public ObservationMethod<State> observe(ModuleCall<VerifyArguments> call) {
         // Hashing stalls a member's clients, so reuse the act's result instead of hashing again.
         Optional<Value> keys = call.done().map(d -> d.fields().get(KEYS));
-        return keys.isPresent() && keys.get() instanceof Value.Whole(long number, var _)
+        return keys.isPresent() && keys.get() instanceof Value.Int(long number, var _)
                 ? new ObservationMethod.Known<>(new State(List.of(), number))
                 : new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
@@ -72,7 +72,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         }
         // Hashing is expensive, so it runs only after all cheap checks pass.
         DataComparison data = DataComparison.at(host, connections, cluster, args.hashTimeout());
-        data.holds(args.revision());
+        data.checkNoWritesLost(args.revision());
         return new State(data.findings(), data.keys());
     }
 
@@ -94,7 +94,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<VerifyArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<VerifyArguments> call, Act act)
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
         AtomicLong keys = new AtomicLong();
@@ -131,9 +131,9 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<VerifyArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<VerifyArguments> call) {
         SequencedMap<String, Value> result = new LinkedHashMap<>();
-        result.put(KEYS, new Value.Whole(state.keys));
-        return new Value.Fields(result);
+        result.put(KEYS, new Value.Int(state.keys));
+        return new Value.MapValue(result);
     }
 }

@@ -51,17 +51,17 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                                     "installed", ValueType.Simple.TEXT, "The installed version."),
                             new DeclaredOutput(
                                     "shared",
-                                    new ValueType.Items(ValueType.Simple.TEXT),
+                                    new ValueType.ListType(ValueType.Simple.TEXT),
                                     "Other units that run the same binary."));
 
     /** Declares that the binaries of a version are staged on the host. */
     private record Staged(String version) implements Effect {}
 
-    private final ProgramVersionCache digests;
+    private final BinaryVersionCache digests;
     private final MemberDiscovery discovery;
     private final LocalReleaseCache releases;
 
-    BinaryModule(ProgramVersionCache digests, LocalReleaseCache releases) {
+    BinaryModule(BinaryVersionCache digests, LocalReleaseCache releases) {
         this.digests = digests;
         this.discovery = new MemberDiscovery(digests);
         this.releases = releases;
@@ -90,12 +90,12 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     private static Optional<BinaryState> before(
             DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
         MinorVersion minor = MinorVersion.of(call.args().version());
-        return RollbackVersion.isOutdone(member, minor, ArchiveVersionReader.given(call))
+        return RollbackVersion.isSuperseded(member, minor, ArchiveVersionReader.given(call))
                 ? Optional.empty()
                 : BinaryState.before(member, minor);
     }
 
-    private ProgramReplacement programs(DiscoveredMember member) {
+    private VersionReplacement programs(DiscoveredMember member) {
         return switch (member.supervisor()) {
             case SystemdUnit _ -> new BinaryReplacement(releases);
             case StaticPod _ -> new ImageReplacement();
@@ -128,14 +128,14 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         }
         boolean old = !state.outdated().isEmpty();
         Optional<HostProblem> readOnly =
-                stage || !old ? Optional.empty() : VersionChangeCheck.fixed(state.member());
+                stage || !old ? Optional.empty() : VersionChangeCheck.readOnlyDirectory(state.member());
         if (readOnly.isPresent()) {
             return readOnly.get().blocked();
         }
         Optional<MissingEtcdutl> etcdutl = MissingEtcdutl.of(state, call.args());
         boolean mustStage = !state.isStaged() && (stage || old || etcdutl.isPresent());
         Optional<HostProblem> barred =
-                mustStage ? VersionChangeCheck.barred(state.member()) : Optional.empty();
+                mustStage ? VersionChangeCheck.noexecDirectory(state.member()) : Optional.empty();
         if (barred.isPresent()) {
             return barred.get().blocked();
         }
@@ -180,7 +180,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<BinaryArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<BinaryArguments> call, Act act)
             throws Failure, InterruptedException {
         if (!stages(act)) {
             MemberScripts.all(
@@ -219,7 +219,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     @Override
     public Undo undo(
             BinaryState before, ModuleCall<BinaryArguments> call, Change.Some<BinaryState> change) {
-        ProgramReplacement programs = programs(before.member());
+        VersionReplacement programs = programs(before.member());
         List<Step> steps = new ArrayList<>();
         for (Act act : change.acts().reversed()) {
             if (stages(act)) {
@@ -244,8 +244,8 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         return act.effects(Staged.class).findAny().isPresent();
     }
 
-    private static Value.Items shared(DiscoveredMember member) {
-        return new Value.Items(
+    private static Value.ListValue shared(DiscoveredMember member) {
+        return new Value.ListValue(
                 member.others().stream()
                         .filter(other -> other.endsWith(".service"))
                         .<Value>map(Value.Text::new)
@@ -253,7 +253,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     }
 
     @Override
-    public Value.Fields result(BinaryState state, ModuleCall<BinaryArguments> call) {
+    public Value.MapValue result(BinaryState state, ModuleCall<BinaryArguments> call) {
         Optional<Program> etcd = Optional.ofNullable(state.member().programs().get("etcd"));
         return new ResultBuilder()
                 .put("path", etcd.map(Program::path).orElse(""))

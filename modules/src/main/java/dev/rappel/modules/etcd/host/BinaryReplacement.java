@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Replaces the installed etcd binaries with those of a release archive. */
-final class BinaryReplacement implements ProgramReplacement {
+final class BinaryReplacement implements VersionReplacement {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final LocalReleaseCache releases;
@@ -78,7 +78,7 @@ final class BinaryReplacement implements ProgramReplacement {
 
     @Override
     public Act stage(BinaryState state, ModuleCall<BinaryArguments> call) {
-        String folder = folder(state);
+        String folder = directory(state);
         List<Step> steps = new ArrayList<>();
         steps.add(MemberScripts.run("folder.sh", TIMEOUT, folder));
         for (String name : LocalRelease.NAMES) {
@@ -120,7 +120,7 @@ final class BinaryReplacement implements ProgramReplacement {
     public Act install(BinaryState state, String name) {
         Program old = Objects.requireNonNull(state.member().programs().get(name));
         String before = old.version().map(VersionNumber::written).orElse("unknown version");
-        String source = state.kept() ? old.beside(state.version()) : folder(state) + "/" + name;
+        String source = state.kept() ? old.beside(state.version()) : directory(state) + "/" + name;
         String difference = before + " → " + state.version();
         Map<String, String> versions =
                 Map.of(
@@ -139,7 +139,7 @@ final class BinaryReplacement implements ProgramReplacement {
                             source,
                             kept(old),
                             link.path(),
-                            link.leads());
+                            link.target());
             // place.sh finds the old binary through the link, so it is switched once all are in
             // place.
             Act act =
@@ -151,13 +151,13 @@ final class BinaryReplacement implements ProgramReplacement {
                                             + "; "
                                             + link.path()
                                             + " is switched to "
-                                            + link.leads(),
+                                            + link.target(),
                                     place,
                                     switchLink(link))
                             : Act.quiet(
                                     Act.Kind.CHANGE,
                                     old.path(),
-                                    difference + " in " + link.leads(),
+                                    difference + " in " + link.target(),
                                     place);
             return act.detailing(versions);
         }
@@ -186,7 +186,7 @@ final class BinaryReplacement implements ProgramReplacement {
                                 "unplace.sh",
                                 TIMEOUT,
                                 turned.get().path(),
-                                turned.get().leads(),
+                                turned.get().target(),
                                 kept(old),
                                 stays))
                 : List.of(
@@ -201,7 +201,7 @@ final class BinaryReplacement implements ProgramReplacement {
         return old.link()
                 .flatMap(link ->
                         old.version()
-                                .map(v -> link.turned(v.written(), version))
+                                .map(v -> link.retargeted(v.written(), version))
                                 .filter(turned -> !turned.equals(link)));
     }
 
@@ -215,7 +215,7 @@ final class BinaryReplacement implements ProgramReplacement {
         }
         return state.member()
                 .home()
-                .filter(h -> new VersionedFolder(h).isRightOnlyFor(before, state.version()))
+                .filter(h -> new VersionedDirectory(h).isRightOnlyFor(before, state.version()))
                 .map(h ->
                         "; its directory "
                                 + h
@@ -229,10 +229,10 @@ final class BinaryReplacement implements ProgramReplacement {
     }
 
     private static Step switchLink(VersionLink link) {
-        return MemberScripts.run("link.sh", TIMEOUT, link.path(), link.leads());
+        return MemberScripts.run("link.sh", TIMEOUT, link.path(), link.target());
     }
 
-    private static String folder(BinaryState state) {
+    private static String directory(BinaryState state) {
         return MemberScripts.STAGING_DIRECTORY + "/" + state.version();
     }
 }

@@ -17,7 +17,7 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.host.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                     .results(
                             new DeclaredOutput(
                                     "size",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The size of the remaining leftovers, in bytes."));
 
     private static final List<String> TLS_FILE_OPTIONS =
@@ -78,7 +78,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
 
     private final MemberDiscovery discovery;
 
-    CleanUpModule(ProgramVersionCache digests) {
+    CleanUpModule(BinaryVersionCache digests) {
         this.discovery = new MemberDiscovery(digests);
     }
 
@@ -111,15 +111,15 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                         parameters.add(Path.of(etcd.path()).resolveSibling("etcdutl").toString()));
         parameters.add("--");
         member.texts().stream().map(FoundText::path).distinct().forEach(parameters::add);
-        member.past().stream().map(DiscoveredMember.Past::path).forEach(parameters::add);
-        Optional<MemberConfig> config = RestartHindrances.minor(member).map(member::config);
+        member.past().stream().map(DiscoveredMember.TranslatedFile::path).forEach(parameters::add);
+        Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
         for (String option : TLS_FILE_OPTIONS) {
             config.flatMap(c -> c.value(option))
                     .filter(path -> path.startsWith("/"))
                     .ifPresent(parameters::add);
         }
         parameters.add("--");
-        member.data().stream().map(DataFolder::path).forEach(parameters::add);
+        member.data().stream().map(DataDirectory::path).forEach(parameters::add);
         config.flatMap(c -> c.value("wal-dir"))
                 .filter(path -> path.startsWith("/"))
                 .ifPresent(parameters::add);
@@ -145,12 +145,12 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
         if (state.leftovers.isEmpty()) {
             return new Change.None<>();
         }
-        if (state.member.isUnit() && !state.member.isWell() && !isRetired(state)) {
+        if (state.member.isUnit() && !state.member.isRunning() && !isRetired(state)) {
             return new Change.Blocked<>(
                     "the member is not serving and may still need the files kept by earlier changes",
                     "run etcd-health.yml; clean up once the member is healthy");
         }
-        if (state.member.runsOldProgram()) {
+        if (state.member.runsOldBinary()) {
             return new Change.Blocked<>(
                     "the member is still running the old binary",
                     "restart it first: etcd-rolling-restart.yml");
@@ -179,7 +179,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
     private static boolean isRetired(State state) {
         DiscoveredMember member = state.member;
         return member.process().isEmpty()
-                && !member.isComing()
+                && !member.isStarting()
                 && !member.startsWithHost()
                 && state.leftovers.stream().anyMatch(Leftover::isRemovedData)
                 && member.data().stream().allMatch(directory -> directory.dbBytes() == 0);
@@ -191,7 +191,7 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<CleanUpArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<CleanUpArguments> call) {
         return new ResultBuilder()
                 .put("size", state.leftovers.stream().mapToLong(Leftover::bytes).sum())
                 .fields();

@@ -94,7 +94,7 @@ public final class ConfigFileInstaller {
     }
 
     /** Runs an act created by this class. */
-    static Value.Fields act(HostAccess host, Act act) throws Failure, InterruptedException {
+    static Value.MapValue act(HostAccess host, Act act) throws Failure, InterruptedException {
         String what =
                 act.kind() == Act.Kind.CHECK
                         ? act.subject() + " rejects the new options"

@@ -60,7 +60,7 @@ public final class ConfigTranslationModule
     private static final String NOTES = MemberScripts.STAGING_DIRECTORY + "/config/";
     private final MemberDiscovery discovery;
 
-    ConfigTranslationModule(ProgramVersionCache digests) {
+    ConfigTranslationModule(BinaryVersionCache digests) {
         this.discovery = new MemberDiscovery(digests);
     }
 
@@ -103,7 +103,7 @@ public final class ConfigTranslationModule
                     "cannot determine which etcd version the configuration is written for",
                     "specify it, such as `from: 3.7`");
         }
-        if (!ConfigTranslator.knows(from.get(), to)) {
+        if (!ConfigTranslator.supports(from.get(), to)) {
             return new Change.Blocked<>(
                     "cannot translate the configuration from etcd " + from.get() + " to " + to,
                     "change one minor version at a time, between 3.4 and 3.7");
@@ -153,7 +153,7 @@ public final class ConfigTranslationModule
             MinorVersion from,
             MinorVersion to) {
         List<Act> acts = new ArrayList<>();
-        for (DiscoveredMember.Past past : before.files()) {
+        for (DiscoveredMember.TranslatedFile past : before.files()) {
             Optional<FoundText> now = ConfigFileInstaller.found(member, past.path());
             String text = now.map(FoundText::text).orElse("");
             boolean existedBefore = past.before().isPresent();
@@ -180,7 +180,7 @@ public final class ConfigTranslationModule
     }
 
     private static List<Step> putBack(
-            DiscoveredMember member, DiscoveredMember.Past past, String text, MinorVersion from) {
+            DiscoveredMember member, DiscoveredMember.TranslatedFile past, String text, MinorVersion from) {
         List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
         steps.add(backUp(past.path(), from));
         steps.add(
@@ -227,7 +227,7 @@ public final class ConfigTranslationModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<ConfigTranslationArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<ConfigTranslationArguments> call, Act act)
             throws Failure, InterruptedException {
         return ConfigFileInstaller.act(host, act);
     }
@@ -241,7 +241,7 @@ public final class ConfigTranslationModule
     }
 
     @Override
-    public Value.Fields result(
+    public Value.MapValue result(
             DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
         LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
         Optional<MinorVersion> minor =
@@ -249,10 +249,10 @@ public final class ConfigTranslationModule
         fields.put(
                 "config_file",
                 new Value.Text(
-                        minor.filter(m -> ConfigTranslator.knows(m, m))
+                        minor.filter(m -> ConfigTranslator.supports(m, m))
                                 .flatMap(m -> member.config(m).configFile())
                                 .orElse("")));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
     /**

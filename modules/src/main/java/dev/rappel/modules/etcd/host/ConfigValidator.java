@@ -29,7 +29,7 @@ public final class ConfigValidator {
             List<String> flags)
             throws Failure, InterruptedException {
         Optional<String> known =
-                FileValueCheck.mistake(config, minor)
+                FileValueCheck.firstError(config, minor)
                         .or(() -> OptionConflicts.of(config).findFirst().map(HostProblem::what));
         if (known.isPresent()) {
             return known;

@@ -19,7 +19,7 @@ public final class DataMountCheck {
     /** Checks the member of a unit, unless it is both stopped and disabled. */
     public static Optional<HostProblem> ofUnit(HostAccess host, String unit, boolean assumeMounted)
             throws Failure, InterruptedException {
-        DiscoveredMember member = new MemberDiscovery(ProgramVersionCache.kept()).on(host, unit);
+        DiscoveredMember member = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, unit);
         return member.process().isPresent() || member.startsWithHost()
                 ? problem(host, member, assumeMounted)
                 : Optional.empty();
@@ -45,7 +45,7 @@ public final class DataMountCheck {
                                         dir.path() + "/member/snap",
                                         dir.path() + "/member/wal"));
         Optional<String> wal =
-                RestartHindrances.minor(member)
+                RestartBlockers.minor(member)
                         .flatMap(_ -> member.option("wal-dir"))
                         .map(dir ->
                                 member.process().map(process -> process.absolute(dir)).orElse(dir));

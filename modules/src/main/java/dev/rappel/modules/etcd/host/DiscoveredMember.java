@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * @param programs the installed etcd, etcdctl and etcdutl, by name
  * @param data the candidates for its data directory
  * @param room the free bytes in the install and staging directories, by path
- * @param fixed the directory of the etcd binary, if it is not writable
- * @param barred the staging directory, if it is mounted noexec
+ * @param readOnlyDirectory the directory of the etcd binary, if it is not writable
+ * @param noexecDirectory the staging directory, if it is mounted noexec
  * @param home the directory of the etcd binary with symlinks resolved; empty if the binary itself
  *     is a symlink, which an install then replaces
  * @param staged the SHA-256 of the staged binaries, by version and name
@@ -45,10 +45,10 @@ public record DiscoveredMember(
         List<FoundText> texts,
         Optional<RunningMember> process,
         Map<String, Program> programs,
-        List<DataFolder> data,
+        List<DataDirectory> data,
         Map<String, Long> room,
-        Optional<String> fixed,
-        Optional<String> barred,
+        Optional<String> readOnlyDirectory,
+        Optional<String> noexecDirectory,
         Optional<String> home,
         Map<String, Map<String, String>> staged,
         String arch,
@@ -57,7 +57,7 @@ public record DiscoveredMember(
         double clock,
         boolean isRoot,
         List<String> others,
-        List<Past> past) {
+        List<TranslatedFile> past) {
 
     /** Synthetic property: the output of {@code systemctl is-system-running}. */
     static final String SYSTEM = "system";
@@ -121,7 +121,7 @@ public record DiscoveredMember(
      * @param environment the environment variables that configure it
      * @param common the variables that systemd passes to every unit; only present if drop-ins may
      *     have been deleted since the process started
-     * @param folder the working directory
+     * @param workingDirectory the working directory
      * @param owner the numeric user and group, such as {@code 0:0}
      * @param started the start time in seconds since the epoch
      */
@@ -133,7 +133,7 @@ public record DiscoveredMember(
             List<String> command,
             List<String> environment,
             Optional<List<String>> common,
-            String folder,
+            String workingDirectory,
             String owner,
             double started) {
 
@@ -161,7 +161,7 @@ public record DiscoveredMember(
 
         /** Resolves a path against the working directory of the process. */
         String absolute(String path) {
-            return path.startsWith("/") ? path : folder + "/" + path;
+            return path.startsWith("/") ? path : workingDirectory + "/" + path;
         }
     }
 
@@ -173,7 +173,7 @@ public record DiscoveredMember(
      * @param sha256 the digest of the translated content
      * @param before the previous content; empty if the file did not exist
      */
-    public record Past(
+    public record TranslatedFile(
             String minor,
             Optional<MinorVersion> to,
             String path,
@@ -229,7 +229,7 @@ public record DiscoveredMember(
      * @param freeBytes the free space on its file system
      * @param isOpen whether the running member uses this database
      */
-    public record DataFolder(
+    public record DataDirectory(
             String path,
             String snapshot,
             double snapshotTime,
@@ -284,7 +284,7 @@ public record DiscoveredMember(
     }
 
     /** Whether the process is running and systemd reports the unit as active. */
-    public boolean isWell() {
+    public boolean isRunning() {
         return process.isPresent()
                 && property("ActiveState").equals("active")
                 && property("SubState").equals("running");
@@ -295,7 +295,7 @@ public record DiscoveredMember(
     }
 
     /** Whether the unit is starting or will start by itself, for example during boot. */
-    boolean isComing() {
+    boolean isStarting() {
         boolean job = !property("Job").isEmpty() && !property("Job").equals("0");
         boolean boots = property(SYSTEM).matches("initializing|starting") && startsWithHost();
         return job || boots || property("ActiveState").equals("activating");
@@ -320,7 +320,7 @@ public record DiscoveredMember(
                         byPath(Role.CONFIG),
                         process.map(p ->
                                 new ConfigSources.Running(
-                                        p.command(), variables(p), p.folder(), p.owner())),
+                                        p.command(), variables(p), p.workingDirectory(), p.owner())),
                         specifiers(),
                         byPath(Role.LINK),
                         scripts(),
@@ -408,23 +408,23 @@ public record DiscoveredMember(
      * Returns the data directory of the process, or the configured one if the member is stopped;
      * empty if discovery did not find it.
      */
-    public Optional<DataFolder> dataFolder(MemberConfig config) {
+    public Optional<DataDirectory> dataDirectory(MemberConfig config) {
         Optional<String> named =
                 process.map(p -> p.dataDir(config)).or(() -> config.value("data-dir"));
         if (named.isEmpty()) {
             return data.size() == 1 ? Optional.of(data.getFirst()) : Optional.empty();
         }
-        return dataFolder(named.get());
+        return dataDirectory(named.get());
     }
 
     /** Returns the discovered data directory at a path. */
-    Optional<DataFolder> dataFolder(String named) {
+    Optional<DataDirectory> dataDirectory(String named) {
         String path = named.replaceAll("/+$", "");
         return data.stream().filter(d -> d.path().replaceAll("/+$", "").equals(path)).findFirst();
     }
 
     /** Whether the running binary differs from the installed one. */
-    public boolean runsOldProgram() {
+    public boolean runsOldBinary() {
         Program disk = programs.get("etcd");
         return disk != null && process.isPresent() && !disk.sha256().equals(process.get().sha256());
     }
@@ -461,7 +461,7 @@ public record DiscoveredMember(
         Optional<String> program = Optional.ofNullable(programs.get("etcd")).map(Program::path);
         return process.flatMap(RunningMember::common)
                 .flatMap(common ->
-                        RestartHindrances.minor(this)
+                        RestartBlockers.minor(this)
                                 .map(this::config)
                                 // A wrapper script may also be named etcd.
                                 .filter(config ->
@@ -488,8 +488,8 @@ public record DiscoveredMember(
                 programs,
                 data,
                 room,
-                fixed,
-                barred,
+                readOnlyDirectory,
+                noexecDirectory,
                 home,
                 staged,
                 arch,
@@ -511,8 +511,8 @@ public record DiscoveredMember(
                 programs,
                 data,
                 room,
-                fixed,
-                barred,
+                readOnlyDirectory,
+                noexecDirectory,
                 home,
                 staged,
                 arch,
@@ -535,8 +535,8 @@ public record DiscoveredMember(
                 now,
                 data,
                 room,
-                fixed,
-                barred,
+                readOnlyDirectory,
+                noexecDirectory,
                 home,
                 newStaged,
                 arch,

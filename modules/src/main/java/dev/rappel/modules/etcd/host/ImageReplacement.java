@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Replaces the etcd image in a static pod manifest. */
-final class ImageReplacement implements ProgramReplacement {
+final class ImageReplacement implements VersionReplacement {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** The tag suffix of the etcd images published by Kubernetes. */

@@ -31,7 +31,7 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
 
     /** Returns the binaries of an archive, extracting them unless they are cached. */
     static LocalRelease of(FileContent.Local archive) throws Failure {
-        return of(archive, ProgramVersionCache.cacheDirectory());
+        return of(archive, BinaryVersionCache.cacheDirectory());
     }
 
     static LocalRelease of(FileContent.Local archive, Path cache) throws Failure {
@@ -60,7 +60,7 @@ record LocalRelease(Map<String, FileContent.Local> programs) {
 
     /** Returns the path to which {@link #of} extracts a binary. */
     static Path place(FileContent.Local archive, String name) {
-        return ProgramVersionCache.cacheDirectory().resolve(archive.sha256()).resolve(name);
+        return BinaryVersionCache.cacheDirectory().resolve(archive.sha256()).resolve(name);
     }
 
     private static void unpack(FileContent.Local archive, Path cache, Path directory)

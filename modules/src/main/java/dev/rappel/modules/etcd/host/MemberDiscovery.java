@@ -8,9 +8,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
-import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.host.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
-import dev.rappel.modules.etcd.host.DiscoveredMember.Past;
+import dev.rappel.modules.etcd.host.DiscoveredMember.TranslatedFile;
 import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
 import dev.rappel.modules.etcd.host.DiscoveredMember.Role;
 import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
@@ -36,12 +36,12 @@ public final class MemberDiscovery {
     private static final double TICKS_PER_SECOND = 100;
     private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
 
-    private final ProgramVersionCache digests;
+    private final BinaryVersionCache digests;
 
     /**
      * @param digests the cache of binary digests and versions, which discovery reads and updates
      */
-    public MemberDiscovery(ProgramVersionCache digests) {
+    public MemberDiscovery(BinaryVersionCache digests) {
         this.digests = digests;
     }
 
@@ -133,7 +133,7 @@ public final class MemberDiscovery {
      * turn+ NAME LINK TARGET    the symlink that selects that binary's version
      * staged+ VERSION NAME SHA256
      *                           a staged binary
-     * sum+ KEY SHA256 VERSION   an entry for the ProgramVersionCache
+     * sum+ KEY SHA256 VERSION   an entry for the BinaryVersionCache
      * home DIR                  etcd's real directory, unless etcd is a symlink
      * fixed DIR                 etcd's directory, if it is not writable
      * barred DIR                the staging directory, if it is mounted noexec
@@ -157,15 +157,15 @@ public final class MemberDiscovery {
         private final List<FoundText> texts = new ArrayList<>();
         private final Map<String, Program> programs = new HashMap<>();
         private final List<String[]> data = new ArrayList<>();
-        private final List<Past> past = new ArrayList<>();
+        private final List<TranslatedFile> past = new ArrayList<>();
         private final Map<String, String> translationTargets = new HashMap<>();
         private final Map<String, Long> room = new HashMap<>();
         private final Map<String, Long> free = new HashMap<>();
         private final Map<String, Map<String, String>> staged = new HashMap<>();
 
-        private final ProgramVersionCache digests;
+        private final BinaryVersionCache digests;
 
-        Answer(String out, ProgramVersionCache digests) {
+        Answer(String out, BinaryVersionCache digests) {
             this.digests = digests;
             out.lines()
                     .forEach(line -> {
@@ -258,13 +258,13 @@ public final class MemberDiscovery {
             Optional<MinorVersion> to =
                     Optional.ofNullable(translationTargets.get(part[0]))
                             .flatMap(MinorVersion::parse);
-            past.add(new Past(part[0], to, part[3], part[1], before));
+            past.add(new TranslatedFile(part[0], to, part[3], part[1], before));
         }
 
-        private List<DataFolder> dataDirectories() {
+        private List<DataDirectory> dataDirectories() {
             return data.stream()
                     .map(part ->
-                            new DataFolder(
+                            new DataDirectory(
                                     part[4],
                                     dashToEmpty(part[0]),
                                     number(part[1]),

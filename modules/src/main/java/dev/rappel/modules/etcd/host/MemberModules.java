@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Registers the etcd modules that change one host, and holds their shared caches. */
 public final class MemberModules {
     /** The shared caches. Loaded lazily, because most commands do not involve etcd. */
-    private record Known(ProgramVersionCache digests, LocalReleaseCache releases) {
+    private record Known(BinaryVersionCache digests, LocalReleaseCache releases) {
         static Known read() {
-            return new Known(ProgramVersionCache.kept(), new LocalReleaseCache());
+            return new Known(BinaryVersionCache.persistent(), new LocalReleaseCache());
         }
     }
 

@@ -58,7 +58,7 @@ public final class MemberRebootModule
     private final RebootModule reboot = new RebootModule();
     private final MemberRestartModule start;
 
-    MemberRebootModule(ProgramVersionCache digests) {
+    MemberRebootModule(BinaryVersionCache digests) {
         this.start = new MemberRestartModule(digests);
     }
 
@@ -87,9 +87,9 @@ public final class MemberRebootModule
     @Override
     public ObservationMethod<State> observe(ModuleCall<MemberRebootArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            RestartNeed member = start.look(host, member(call));
+            RestartNeed member = start.inspect(host, member(call));
             return new State(
-                    RebootModule.look(host, call.args().reboot().onlyIfNeeded()),
+                    RebootModule.readBootState(host, call.args().reboot().onlyIfNeeded()),
                     member,
                     DataMountCheck.problem(host, member.member(), call.args().assumeMounted()));
         });
@@ -152,7 +152,7 @@ public final class MemberRebootModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<MemberRebootArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<MemberRebootArguments> call, Act act)
             throws Failure, InterruptedException {
         if (LeadershipTransfer.is(act)) {
             return start.act(host, member(call), act);
@@ -160,8 +160,8 @@ public final class MemberRebootModule
         if (!act.disrupts()) {
             return reboot.act(host, host(call), act);
         }
-        Predicate<MemberAlarm> toleratedAlarms = MemberRestartModule.known(host, member(call));
-        Value.Fields result = reboot.act(host, host(call), act);
+        Predicate<MemberAlarm> toleratedAlarms = MemberRestartModule.toleratedAlarms(host, member(call));
+        Value.MapValue result = reboot.act(host, host(call), act);
         MemberRestartModule.awaitService(host, member(call), act, toleratedAlarms);
         return result;
     }
@@ -179,7 +179,7 @@ public final class MemberRebootModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<MemberRebootArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<MemberRebootArguments> call) {
         return reboot.result(state.host(), host(call));
     }
 

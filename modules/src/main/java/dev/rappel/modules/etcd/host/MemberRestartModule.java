@@ -75,14 +75,14 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                     ValueType.Simple.TEXT,
                                     "Why the member must not be restarted with the files on disk; empty if a restart is safe or not needed."),
                             new DeclaredOutput(
-                                    "pid", ValueType.Simple.WHOLE, "The member's process ID."));
+                                    "pid", ValueType.Simple.INT, "The member's process ID."));
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
     private final MemberDiscovery discovery;
 
-    MemberRestartModule(ProgramVersionCache digests) {
+    MemberRestartModule(BinaryVersionCache digests) {
         this.discovery = new MemberDiscovery(digests);
     }
 
@@ -93,35 +93,35 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
 
     @Override
     public ObservationMethod<RestartNeed> observe(ModuleCall<MemberRestartArguments> call) {
-        return new ObservationMethod.Direct<>(host -> look(host, call));
+        return new ObservationMethod.Direct<>(host -> inspect(host, call));
     }
 
-    RestartNeed look(HostAccess host, ModuleCall<MemberRestartArguments> call)
+    RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
         RestartNeed state = RestartNeed.of(member);
         boolean upToDate = state.isFresh() && !call.args().always();
-        return upToDate || state.hindrance().isPresent()
+        return upToDate || state.blocker().isPresent()
                 ? state
-                : state.with(hindrance(host, member, connections(call)));
+                : state.with(blocker(host, member, connections(call)));
     }
 
     /** Runs the checks that need to query the binary, the files or the other members. */
-    private static Optional<HostProblem> hindrance(
+    private static Optional<HostProblem> blocker(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        Optional<HostProblem> found = RestartHindrances.refusal(host, member);
+        Optional<HostProblem> found = RestartBlockers.refusal(host, member);
         if (found.isEmpty()) {
-            found = RestartHindrances.pending(host, member, connections);
+            found = RestartBlockers.pending(host, member, connections);
         }
         if (found.isEmpty()) {
-            found = RestartHindrances.unreadableLog(host, member);
+            found = RestartBlockers.unreadableLog(host, member);
         }
         if (found.isEmpty()) {
             found = StartupPlacesCheck.findings(host, member).stream().findFirst();
         }
-        Optional<MinorVersion> minor = RestartHindrances.minor(member);
+        Optional<MinorVersion> minor = RestartBlockers.minor(member);
         if (found.isEmpty() && minor.isPresent()) {
             found = RevocationListCheck.findings(host, member, minor.get()).stream().findFirst();
         }
@@ -183,16 +183,16 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         Optional<HostProblem> hindrance =
                 config
                         ? withOptions
-                                .filter(_ -> RestartHindrances.ofConfig(member).isEmpty())
-                                .flatMap(RestartHindrances::ofConfig)
-                        : binaryChanged ? RestartHindrances.ofConfig(member) : observed.hindrance();
+                                .filter(_ -> RestartBlockers.ofConfig(member).isEmpty())
+                                .flatMap(RestartBlockers::ofConfig)
+                        : binaryChanged ? RestartBlockers.ofConfig(member) : observed.blocker();
         if (stopped) {
             return new RestartNeed(member.stopped(), false, false, hindrance);
         }
         boolean runs = restarted || member.process().isPresent();
         return new RestartNeed(
                 member,
-                (observed.oldProgram() && !restarted) || (binaryChanged && runs),
+                (observed.oldBinary() && !restarted) || (binaryChanged && runs),
                 (observed.oldConfig() && !restarted) || (config && runs),
                 hindrance,
                 restarted);
@@ -209,8 +209,8 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         if (call.args().readOnly() || (state.isFresh() && !once)) {
             return new Change.None<>();
         }
-        if (state.hindrance().isPresent()) {
-            return state.hindrance().get().blocked();
+        if (state.blocker().isPresent()) {
+            return state.blocker().get().blocked();
         }
         boolean runs = state.started() || member.process().isPresent();
         if (!runs && member.property("ActiveState").equals("active")) {
@@ -259,11 +259,11 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     static String dependents(DiscoveredMember member) {
-        return DependentUnits.words(member.property(DiscoveredMember.DEPENDENTS).lines().toList());
+        return DependentUnits.describe(member.property(DiscoveredMember.DEPENDENTS).lines().toList());
     }
 
     private static String reason(RestartNeed state) {
-        if (state.oldProgram()) {
+        if (state.oldBinary()) {
             return state.oldConfig() ? "new binary, new configuration" : "new binary";
         }
         if (state.oldConfig()) {
@@ -273,13 +273,13 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         if (LeadershipTransfer.is(act)) {
             var _ = new LeadershipTransfer(connections(call), installed(host, call)).from(host);
             return ModuleCall.nothing();
         }
-        Predicate<MemberAlarm> known = known(host, call);
+        Predicate<MemberAlarm> known = toleratedAlarms(host, call);
         host.reportProgress("waiting until " + act.subject() + " is serving");
         for (Step step : act.steps()) {
             run(host, act, step);
@@ -293,7 +293,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     /** Starts a member that has no clients yet, as a step of another module. */
     public void start(HostAccess host, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
-        switch (diff(look(host, call), call)) {
+        switch (diff(inspect(host, call), call)) {
             case Change.None<RestartNeed>() -> {}
             case Change.Blocked<RestartNeed>(String why, String help, var _) ->
                     throw Failure.of(Failure.Kind.REFUSED, "the member was not started")
@@ -339,7 +339,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         return discovery.on(host, unit).installed();
     }
 
-    static Predicate<MemberAlarm> known(HostAccess host, ModuleCall<MemberRestartArguments> call)
+    static Predicate<MemberAlarm> toleratedAlarms(HostAccess host, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
         Optional<Predicate<MemberAlarm>> configured = call.args().known();
         if (configured.isPresent()) {
@@ -385,7 +385,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         while (true) {
             try (EtcdClient rpc = MemberConnector.open(host, args.access())) {
                 if (rpc.status().learner()) {
-                    var _ = rpc.ownRead(READ_TIMEOUT);
+                    var _ = rpc.serializableRead(READ_TIMEOUT);
                 } else {
                     var _ = rpc.read(READ_TIMEOUT);
                 }
@@ -435,7 +435,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     }
 
     @Override
-    public Value.Fields result(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
+    public Value.MapValue result(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
         fields.put(
                 "version",
@@ -446,26 +446,26 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                 .map(VersionNumber::written)
                                 .orElse("")));
         fields.put("fresh", new Value.Bool(state.isFresh()));
-        fields.put("hindrance", new Value.Text(hindrance(state)));
+        fields.put("hindrance", new Value.Text(blocker(state)));
         fields.put(
                 "pid",
-                new Value.Whole(
+                new Value.Int(
                         state.member()
                                 .process()
                                 .map(DiscoveredMember.RunningMember::pid)
                                 .orElse(0L)));
-        return new Value.Fields(fields);
+        return new Value.MapValue(fields);
     }
 
-    private static String hindrance(RestartNeed state) {
-        return state.isFresh() ? "" : state.hindrance().map(HostProblem::toString).orElse("");
+    private static String blocker(RestartNeed state) {
+        return state.isFresh() ? "" : state.blocker().map(HostProblem::toString).orElse("");
     }
 
     /** After a lost connection the host may have rebooted, and the member may still be starting. */
     @Override
     public Duration settlingTime(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         DiscoveredMember member = state.member();
-        return member.isComing()
+        return member.isStarting()
                 ? MemberTimeouts.of(member, call.args().deadline()).start()
                 : Duration.ZERO;
     }
@@ -514,7 +514,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         Optional<GuardVerdict> refusal =
                 RollbackCompatibilityCheck.refusal(
                         host, connections(call), PlannedMemberStart.of(act));
-        return refusal.isPresent() ? refusal.get() : QuorumGuard.back(host, connections(call));
+        return refusal.isPresent() ? refusal.get() : QuorumGuard.rollbackVerdict(host, connections(call));
     }
 
     @Override

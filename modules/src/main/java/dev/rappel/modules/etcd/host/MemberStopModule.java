@@ -65,7 +65,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
 
     private final MemberDiscovery discovery;
 
-    MemberStopModule(ProgramVersionCache digests) {
+    MemberStopModule(BinaryVersionCache digests) {
         this.discovery = new MemberDiscovery(digests);
     }
 
@@ -84,7 +84,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     static State state(DiscoveredMember member) {
         return new State(
                 member,
-                member.isComing() || !member.property("ActiveState").matches("inactive|failed"));
+                member.isStarting() || !member.property("ActiveState").matches("inactive|failed"));
     }
 
     @Override
@@ -139,7 +139,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
             throws Failure, InterruptedException {
         MemberScripts.all(host, act.subject() + " was not stopped", act.steps());
         return ModuleCall.nothing();
@@ -186,7 +186,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<MemberStopArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<MemberStopArguments> call) {
         return new ResultBuilder().put("unit", state.member().unit()).fields();
     }
 

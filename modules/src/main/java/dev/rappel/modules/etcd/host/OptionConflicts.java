@@ -50,7 +50,7 @@ final class OptionConflicts {
      * placeholder that only systemd can expand, or a wrapper script may add options.
      */
     static Stream<HostProblem> of(MemberConfig config) {
-        if (config.trouble().isPresent()) {
+        if (config.parseError().isPresent()) {
             return Stream.empty();
         }
         OptionConflicts conflicts = new OptionConflicts(config);
@@ -93,9 +93,9 @@ final class OptionConflicts {
                                 "--%s is set twice, as a flag (%s) and as %s (%s): etcd would exit at startup"
                                         .formatted(
                                                 flag.name(),
-                                                flag.place().at(),
+                                                flag.location().at(),
                                                 written.substring(0, written.indexOf('=')),
-                                                variable.get().place().at()),
+                                                variable.get().location().at()),
                                 "remove one of the two"));
             }
         }
@@ -256,7 +256,7 @@ final class OptionConflicts {
         return Optional.of(
                 new HostProblem(
                         "%s (%s): %s; etcd would exit at startup"
-                                .formatted(setting.written(), setting.place().at(), why),
+                                .formatted(setting.written(), setting.location().at(), why),
                         HELP));
     }
 
@@ -267,7 +267,7 @@ final class OptionConflicts {
 
     private Optional<ConfigSetting> given(String name) {
         return config.setting(name)
-                .filter(s -> !s.value().isEmpty() && RestartHindrances.isWhole(s.value()));
+                .filter(s -> !s.value().isEmpty() && RestartBlockers.isLiteral(s.value()));
     }
 
     private boolean isOn(String name) {

@@ -18,7 +18,7 @@ import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.OptionResourceCosts;
 import dev.rappel.modules.etcd.config.OptionSetter;
-import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.host.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
 
     private final MemberDiscovery discovery;
 
-    OptionsModule(ProgramVersionCache digests) {
+    OptionsModule(BinaryVersionCache digests) {
         this.discovery = new MemberDiscovery(digests);
     }
 
@@ -83,7 +83,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, call.args().access().unit());
         Map<String, String> options = call.args().options();
-        Optional<MinorVersion> minor = RestartHindrances.minor(member);
+        Optional<MinorVersion> minor = RestartBlockers.minor(member);
         if (minor.isEmpty()
                 || OptionSetter.set(member.config(minor.get()), minor.get(), options, "")
                         .files()
@@ -97,7 +97,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
                 options.entrySet().stream()
                         .filter(option ->
                                 !option.getValue().isEmpty()
-                                        && RestartHindrances.isWhole(option.getValue()))
+                                        && RestartBlockers.isLiteral(option.getValue()))
                         .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
                         .map(option -> "--" + option.getKey() + "=" + option.getValue())
                         .toList();
@@ -107,7 +107,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
                         ? PeerUrlCheck.listed(
                                 host, MemberAccessByHost.of(call, OptionsArguments::access))
                         : Optional.empty(),
-                RestartHindrances.rejection(
+                RestartBlockers.rejection(
                         host, Objects.requireNonNull(member.programs().get("etcd")).path(), flags));
     }
 
@@ -131,7 +131,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
         Optional<MinorVersion> minor =
                 member.installed()
                         .map(MinorVersion::of)
-                        .filter(installed -> ConfigTranslator.knows(installed, installed));
+                        .filter(installed -> ConfigTranslator.supports(installed, installed));
         if (minor.isEmpty()) {
             return VersionChangeCheck.noProgram(member).blocked();
         }
@@ -159,7 +159,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
                             + state.rejection().get(),
                     "use the flag's format: sizes in bytes (8589934592), durations with a unit (5s)");
         }
-        long database = member.data().stream().mapToLong(DataFolder::dbBytes).max().orElse(0);
+        long database = member.data().stream().mapToLong(DataDirectory::dbBytes).max().orElse(0);
         if (Optional.ofNullable(call.args().options().get("quota-backend-bytes"))
                 .flatMap(OptionResourceCosts::quota)
                 .filter(quota -> quota <= database)
@@ -197,7 +197,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<OptionsArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<OptionsArguments> call, Act act)
             throws Failure, InterruptedException {
         return ConfigFileInstaller.act(host, act);
     }
@@ -208,7 +208,7 @@ final class OptionsModule implements Module<OptionsArguments, OptionsModule.Stat
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<OptionsArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<OptionsArguments> call) {
         return ModuleCall.nothing();
     }
 }

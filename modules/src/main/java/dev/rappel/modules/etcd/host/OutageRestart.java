@@ -22,7 +22,7 @@ public final class OutageRestart {
 
     /** Returns why the member would not start with the files on disk. */
     public static Optional<HostProblem> blocker(DiscoveredMember member) {
-        return member.supervisor().refusal(member).or(() -> RestartHindrances.hindrance(member));
+        return member.supervisor().refusal(member).or(() -> RestartBlockers.blocker(member));
     }
 
     public static Act act(

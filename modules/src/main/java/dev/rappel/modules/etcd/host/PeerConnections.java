@@ -370,7 +370,7 @@ public final class PeerConnections {
     }
 
     private static boolean isHealthy(ClusterState state, long id) {
-        return state.byId(id).filter(MemberReport.Answered::well).isPresent();
+        return state.byId(id).filter(MemberReport.Answered::isHealthy).isPresent();
     }
 
     private static List<String> peerUrls(ClusterState state, long id) {

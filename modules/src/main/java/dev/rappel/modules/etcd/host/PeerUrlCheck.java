@@ -52,7 +52,7 @@ final class PeerUrlCheck {
         String next = listenUrls(config);
         Optional<String> running =
                 member.process()
-                        .filter(_ -> config.configFile().isEmpty() && config.trouble().isEmpty())
+                        .filter(_ -> config.configFile().isEmpty() && config.parseError().isEmpty())
                         .map(process ->
                                 ProcessOptionsReader.of(process.command(), process.environment())
                                         .getOrDefault(OPTION, DEFAULT))
@@ -70,7 +70,7 @@ final class PeerUrlCheck {
      * Skips a member that did not listen on its peer URL before either, such as one behind a proxy.
      */
     static Optional<HostProblem> problem(ListedMember member, String before, String after) {
-        if (!RestartHindrances.isWhole(after) || !serves(before, member) || serves(after, member)) {
+        if (!RestartBlockers.isLiteral(after) || !serves(before, member) || serves(after, member)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.host;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
-import dev.rappel.modules.etcd.host.DiscoveredMember.Past;
+import dev.rappel.modules.etcd.host.DiscoveredMember.TranslatedFile;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param files the files that still need restoring
  */
-record PreviousMinorConfig(List<Past> files) {
+record PreviousMinorConfig(List<TranslatedFile> files) {
     PreviousMinorConfig {
         files = List.copyOf(files);
     }
@@ -32,10 +32,10 @@ record PreviousMinorConfig(List<Past> files) {
      */
     static Optional<PreviousMinorConfig> of(
             DiscoveredMember member, MinorVersion from, MinorVersion to) {
-        List<Past> all = written(member, from, to);
-        List<Past> files = new ArrayList<>();
-        for (Past kept : all) {
-            Past past = withCurrentImage(member, kept);
+        List<TranslatedFile> all = written(member, from, to);
+        List<TranslatedFile> files = new ArrayList<>();
+        for (TranslatedFile kept : all) {
+            TranslatedFile past = withCurrentImage(member, kept);
             if (text(member, past.path()).equals(past.before())) {
                 continue;
             }
@@ -52,13 +52,13 @@ record PreviousMinorConfig(List<Past> files) {
     }
 
     /** Returns the files written by the translation from {@code to} to {@code from}. */
-    static List<Past> written(DiscoveredMember member, MinorVersion from, MinorVersion to) {
+    static List<TranslatedFile> written(DiscoveredMember member, MinorVersion from, MinorVersion to) {
         return of(member.past(), to).stream()
                 .filter(p -> p.to().filter(next -> !next.equals(from)).isEmpty())
                 .toList();
     }
 
-    private static List<Past> of(List<Past> all, MinorVersion minor) {
+    private static List<TranslatedFile> of(List<TranslatedFile> all, MinorVersion minor) {
         return all.stream().filter(p -> p.minor().equals(minor.toString())).toList();
     }
 
@@ -68,11 +68,11 @@ record PreviousMinorConfig(List<Past> files) {
     }
 
     /** Keeps the current image in a restored static pod manifest, because other tasks manage it. */
-    private static Past withCurrentImage(DiscoveredMember member, Past past) {
+    private static TranslatedFile withCurrentImage(DiscoveredMember member, TranslatedFile past) {
         Optional<String> image = manifest(member, past).flatMap(ParsedPodManifest::imageName);
         return image.isEmpty()
                 ? past
-                : new Past(
+                : new TranslatedFile(
                         past.minor(),
                         past.to(),
                         past.path(),
@@ -83,11 +83,11 @@ record PreviousMinorConfig(List<Past> files) {
                                                 .withImage(image.get())));
     }
 
-    private static Optional<ParsedPodManifest> manifest(DiscoveredMember member, Past past) {
+    private static Optional<ParsedPodManifest> manifest(DiscoveredMember member, TranslatedFile past) {
         return member.manifest().filter(manifest -> manifest.path().equals(past.path()));
     }
 
-    private static boolean isAsWritten(DiscoveredMember member, Past past) {
+    private static boolean isAsWritten(DiscoveredMember member, TranslatedFile past) {
         Optional<String> originalImage =
                 past.before()
                         .filter(_ -> manifest(member, past).isPresent())
@@ -112,7 +112,7 @@ record PreviousMinorConfig(List<Past> files) {
     DiscoveredMember restored(DiscoveredMember member) {
         List<FoundText> texts = new ArrayList<>();
         for (FoundText text : member.texts()) {
-            Optional<Past> past =
+            Optional<TranslatedFile> past =
                     files.stream().filter(p -> p.path().equals(text.path())).findFirst();
             if (past.isEmpty()) {
                 texts.add(text);

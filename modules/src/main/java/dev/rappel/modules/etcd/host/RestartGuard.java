@@ -22,12 +22,12 @@ import java.util.function.Predicate;
  * Decides whether a member may be restarted now. If an unhealthy peer is the only obstacle, waits
  * for it to recover.
  *
- * @param patience how long to wait for an unhealthy peer
+ * @param quorumTimeout how long to wait for an unhealthy peer
  * @param next the version that the member will start with; empty if unknown
- * @param known matches the tolerated alarms
+ * @param toleratedAlarms matches the tolerated alarms
  */
 public record RestartGuard(
-        Duration patience, Optional<VersionNumber> next, Predicate<MemberAlarm> known) {
+        Duration quorumTimeout, Optional<VersionNumber> next, Predicate<MemberAlarm> toleratedAlarms) {
     /** Long enough that a brief disk stall on a peer does not abort a rolling restart. */
     private static final Duration DEFAULT_QUORUM_TIMEOUT = Duration.ofSeconds(20);
 
@@ -35,7 +35,7 @@ public record RestartGuard(
 
     /** Queries the status of all members. */
     @FunctionalInterface
-    public interface Look {
+    public interface ClusterProbe {
         ClusterState now() throws Failure, InterruptedException;
     }
 
@@ -54,14 +54,14 @@ public record RestartGuard(
         return new RestartGuard(DEFAULT_QUORUM_TIMEOUT, Optional.empty(), _ -> true);
     }
 
-    public GuardVerdict ask(HostAccess host, Look look) throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(patience);
+    public GuardVerdict ask(HostAccess host, ClusterProbe look) throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(quorumTimeout);
         while (true) {
             ClusterState state = look.now();
             GuardVerdict verdict = QuorumGuard.judge(state, host.name());
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
                 return blocker(state, host.name()).orElse(verdict);
-            } else if (QuorumGuard.isToHandOver(state, host.name())) {
+            } else if (QuorumGuard.needsLeadershipTransfer(state, host.name())) {
                 return blocker(state, host.name()).orElseGet(() -> withLeadershipTransfer(denied));
             } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
                     || countdown.isOver()) {
@@ -111,7 +111,7 @@ public record RestartGuard(
                                 "to downgrade, run the playbook again from the start; to stay at "
                                         + storage
                                         + ": "
-                                        + storage.playbookBack(),
+                                        + storage.rollbackPlaybook(),
                                 ModuleCall.nothing()));
     }
 
@@ -120,7 +120,7 @@ public record RestartGuard(
      * it, and would be blamed for it. A member that is down may still be started.
      */
     private Optional<GuardVerdict> newAlarm(ClusterState state, String host) {
-        List<ClusterProblem> found = ClusterHealthCheck.alarms(state, known.negate());
+        List<ClusterProblem> found = ClusterHealthCheck.alarms(state, toleratedAlarms.negate());
         return found.isEmpty() || state.on(host).isEmpty()
                 ? Optional.empty()
                 : Optional.of(

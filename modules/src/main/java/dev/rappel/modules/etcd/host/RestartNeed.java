@@ -5,18 +5,18 @@ import java.util.Optional;
 /**
  * Whether a member needs a restart to pick up the binary and configuration on disk.
  *
- * @param oldProgram whether the running binary differs from the installed one, now or after earlier
+ * @param oldBinary whether the running binary differs from the installed one, now or after earlier
  *     planned acts
  * @param oldConfig whether the configuration changed after the process started, now or after
  *     earlier planned acts
- * @param hindrance why it must not be started with the files on disk
+ * @param blocker why it must not be started with the files on disk
  * @param started whether an earlier task of the plan starts or restarts it
  */
 public record RestartNeed(
         DiscoveredMember member,
-        boolean oldProgram,
+        boolean oldBinary,
         boolean oldConfig,
-        Optional<HostProblem> hindrance,
+        Optional<HostProblem> blocker,
         boolean started) {
     RestartNeed(
             DiscoveredMember member,
@@ -29,21 +29,21 @@ public record RestartNeed(
     static RestartNeed of(DiscoveredMember member) {
         return new RestartNeed(
                 member,
-                member.runsOldProgram(),
+                member.runsOldBinary(),
                 member.runsOldConfig(),
-                RestartHindrances.hindrance(member));
+                RestartBlockers.blocker(member));
     }
 
     /** Returns a copy with this blocker, unless there already is one. */
     RestartNeed with(Optional<HostProblem> found) {
-        return new RestartNeed(member, oldProgram, oldConfig, hindrance.or(() -> found), started);
+        return new RestartNeed(member, oldBinary, oldConfig, blocker.or(() -> found), started);
     }
 
     boolean isUp() {
-        return started || member.isWell();
+        return started || member.isRunning();
     }
 
     boolean isFresh() {
-        return isUp() && !oldProgram && !oldConfig;
+        return isUp() && !oldBinary && !oldConfig;
     }
 }

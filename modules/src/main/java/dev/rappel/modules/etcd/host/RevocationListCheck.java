@@ -30,7 +30,7 @@ public final class RevocationListCheck {
     public static List<HostProblem> findings(
             HostAccess host, DiscoveredMember member, MinorVersion minor)
             throws Failure, InterruptedException {
-        Optional<MemberConfig> config = RestartHindrances.minor(member).map(member::config);
+        Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
         List<HostProblem> found = new ArrayList<>();
         for (String side : List.of("peer-", "")) {
             String option = side.isEmpty() ? "client-crl-file" : "peer-crl-file";
@@ -40,7 +40,7 @@ public final class RevocationListCheck {
                                             .filter(file -> !file.isEmpty())
                                             .isPresent())
                             .flatMap(options -> options.value(option))
-                            .filter(file -> !file.isEmpty() && RestartHindrances.isWhole(file))
+                            .filter(file -> !file.isEmpty() && RestartBlockers.isLiteral(file))
                             .flatMap(file ->
                                     member.process().map(process -> process.absolute(file)));
             if (path.isPresent()) {

@@ -55,14 +55,14 @@ public final class RollbackCompatibilityCheck {
     static Optional<GuardVerdict> refusal(
             HostAccess host, MemberAccessByHost connections, PlannedMemberStart start)
             throws Failure, InterruptedException {
-        Optional<GuardVerdict> refusal = noWayBack(start);
+        Optional<GuardVerdict> refusal = unsupportedRollback(start);
         return refusal.isPresent() || start.reads().isEmpty()
                 ? refusal
                 : refusal(ClusterQuery.at(host, connections), host.name(), start.reads().get());
     }
 
     /** Denies a rollback from 3.5 to a 3.4 release that does not support it. */
-    static Optional<GuardVerdict> noWayBack(PlannedMemberStart start) {
+    static Optional<GuardVerdict> unsupportedRollback(PlannedMemberStart start) {
         return start.previous()
                 .filter(RollbackCompatibilityCheck::isOneWay)
                 .filter(_ -> start.next().filter(v -> v.minor() > OLDEST.minor()).isPresent())
@@ -93,7 +93,7 @@ public final class RollbackCompatibilityCheck {
                                 "the data is already at version %s, on which the previous etcd cannot start"
                                         .formatted(data),
                                 "to continue to %s: run %s again"
-                                        .formatted(data, data.playbookBack()),
+                                        .formatted(data, data.rollbackPlaybook()),
                                 ModuleCall.nothing()));
     }
 }

@@ -19,14 +19,14 @@ public final class RollbackVersion {
      */
     public static Optional<VersionNumber> of(
             DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
-        return isOutdone(member, minor, release) ? release : kept(member, minor).or(() -> release);
+        return isSuperseded(member, minor, release) ? release : kept(member, minor).or(() -> release);
     }
 
     /**
      * Whether to use the release although the host has a binary of that minor version: that binary
      * may crash on WAL entries written by 3.5, and the release does not.
      */
-    static boolean isOutdone(
+    static boolean isSuperseded(
             DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
         boolean runs =
                 member.process()
@@ -35,9 +35,9 @@ public final class RollbackVersion {
                         .filter(minor::equals)
                         .isPresent();
         return !runs
-                && kept(member, minor).filter(UnreadableWalEntries::stops).isPresent()
+                && kept(member, minor).filter(UnreadableWalEntries::isAffected).isPresent()
                 && release.filter(v -> MinorVersion.of(v).equals(minor))
-                        .filter(v -> !UnreadableWalEntries.stops(v))
+                        .filter(v -> !UnreadableWalEntries.isAffected(v))
                         .isPresent();
     }
 

@@ -57,7 +57,7 @@ public final class StartupFilesCheck {
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         Optional<DiscoveredMember.RunningMember> process = member.process();
-        Optional<MemberConfig> config = RestartHindrances.minor(member).map(member::config);
+        Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
         if (process.isEmpty() || config.isEmpty()) {
             return List.of();
         }
@@ -79,7 +79,7 @@ public final class StartupFilesCheck {
 
     /** Finds the files that the member's user cannot open. */
     private void checkReadable() throws Failure, InterruptedException {
-        List<Value> arguments = new ArrayList<>(List.of(new Value.Whole(process.pid())));
+        List<Value> arguments = new ArrayList<>(List.of(new Value.Int(process.pid())));
         Stream.of(
                         "cert-file",
                         "key-file",
@@ -265,7 +265,7 @@ public final class StartupFilesCheck {
 
     private Optional<String> path(String name) {
         return config.value(name)
-                .filter(path -> !path.isEmpty() && RestartHindrances.isWhole(path))
+                .filter(path -> !path.isEmpty() && RestartBlockers.isLiteral(path))
                 .map(process::absolute);
     }
 }

@@ -41,9 +41,9 @@ public final class StartupPlacesCheck {
             throws Failure, InterruptedException {
         Optional<DiscoveredMember.RunningMember> process = member.process();
         Optional<MemberConfig> config =
-                RestartHindrances.minor(member)
+                RestartBlockers.minor(member)
                         .map(member::config)
-                        .filter(known -> known.trouble().isEmpty());
+                        .filter(known -> known.parseError().isEmpty());
         return process.isEmpty() || config.isEmpty()
                 ? List.of()
                 : new StartupPlacesCheck(member, config.get(), process.get()).findings(host);
@@ -52,7 +52,7 @@ public final class StartupPlacesCheck {
     private List<HostProblem> findings(HostAccess host) throws Failure, InterruptedException {
         String walDirectory = walDirectory().orElse("");
         List<Value> arguments = new ArrayList<>();
-        arguments.add(new Value.Whole(process.pid()));
+        arguments.add(new Value.Int(process.pid()));
         arguments.add(new Value.Text(walDirectory));
         Stream.of("client", "peer", "client-http", "metrics")
                 .flatMap(listener -> config.value("listen-" + listener + "-urls").stream())
@@ -80,10 +80,10 @@ public final class StartupPlacesCheck {
         String configured = config.value("wal-dir").orElse("");
         // A changed data directory is reported by another check.
         return configured.isEmpty()
-                ? member.dataFolder(process.dataDir(config::value))
-                        .filter(DiscoveredMember.DataFolder::isOpen)
+                ? member.dataDirectory(process.dataDir(config::value))
+                        .filter(DiscoveredMember.DataDirectory::isOpen)
                         .map(data -> data.path() + "/member/wal")
-                : Optional.of(configured).filter(RestartHindrances::isWhole).map(process::absolute);
+                : Optional.of(configured).filter(RestartBlockers::isLiteral).map(process::absolute);
     }
 
     /**

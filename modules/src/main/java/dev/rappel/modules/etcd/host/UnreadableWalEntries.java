@@ -7,7 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.host.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.charset.StandardCharsets;
@@ -67,14 +67,14 @@ public final class UnreadableWalEntries {
      * Whether this version would crash at startup on the WAL of a member that runs, or last ran, an
      * older one.
      */
-    public static boolean stop(HostAccess host, DiscoveredMember member, VersionNumber version)
+    public static boolean wouldCrash(HostAccess host, DiscoveredMember member, VersionNumber version)
             throws Failure, InterruptedException {
         Optional<MinorVersion> now =
                 member.process()
                         .flatMap(RunningMember::version)
                         .or(member::installed)
                         .map(MinorVersion::of);
-        if (!stops(version) || now.isEmpty()) {
+        if (!isAffected(version) || now.isEmpty()) {
             return false;
         }
         return isInLog(host, member, now.get(), METADATA);
@@ -91,7 +91,7 @@ public final class UnreadableWalEntries {
             HostAccess host, DiscoveredMember member, MinorVersion now, String request)
             throws Failure, InterruptedException {
         MemberConfig config = member.config(now);
-        Optional<DataFolder> data = data(member, config);
+        Optional<DataDirectory> data = data(member, config);
         if (data.isEmpty()) {
             return false;
         }
@@ -105,15 +105,15 @@ public final class UnreadableWalEntries {
     }
 
     /** Returns the data directory in use, or else the configured one. */
-    static Optional<DataFolder> data(DiscoveredMember member, MemberConfig config) {
+    static Optional<DataDirectory> data(DiscoveredMember member, MemberConfig config) {
         return member.data().stream()
-                .filter(DataFolder::isOpen)
+                .filter(DataDirectory::isOpen)
                 .findFirst()
-                .or(() -> member.dataFolder(config));
+                .or(() -> member.dataDirectory(config));
     }
 
     /** Whether this version crashes on WAL entries written by 3.5. */
-    public static boolean stops(VersionNumber version) {
+    public static boolean isAffected(VersionNumber version) {
         return MinorVersion.of(version).equals(AFFECTED_MINOR)
                 && version.patch() < FIRST_FIXED_PATCH;
     }

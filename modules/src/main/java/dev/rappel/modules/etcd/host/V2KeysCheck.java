@@ -4,7 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.host.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -74,7 +74,7 @@ public final class V2KeysCheck {
 
     private static boolean isInSnapshot(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
-        Optional<DataFolder> data =
+        Optional<DataDirectory> data =
                 UnreadableWalEntries.data(member, member.config(LAST_V2_MINOR))
                         .filter(directory -> !directory.snapshot().isEmpty());
         if (data.isEmpty()) {

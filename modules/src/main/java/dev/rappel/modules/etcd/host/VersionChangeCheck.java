@@ -37,7 +37,7 @@ public final class VersionChangeCheck {
                             "only root can read the member's state",
                             "add `become: true` to the play"));
         }
-        if (!ConfigTranslator.knows(from, to)) {
+        if (!ConfigTranslator.supports(from, to)) {
             found.add(
                     new HostProblem(
                             "cannot change directly from etcd " + from + " to " + to,
@@ -47,11 +47,11 @@ public final class VersionChangeCheck {
         if (!member.programs().containsKey("etcd")) {
             found.add(noProgram(member));
         }
-        fixed(member).ifPresent(found::add);
-        barred(member).ifPresent(found::add);
+        readOnlyDirectory(member).ifPresent(found::add);
+        noexecDirectory(member).ifPresent(found::add);
         MemberConfig config = member.config(from);
         ConfigTranslator.translate(config, from, to).refusals().forEach(r -> found.add(problem(r)));
-        RestartHindrances.hindrances(member, config).forEach(found::add);
+        RestartBlockers.blockers(member, config).forEach(found::add);
         checkDataSpace(member, config, freeSpaceFactor, found);
         if (from.equals(to)
                 || !isReady(
@@ -72,11 +72,11 @@ public final class VersionChangeCheck {
         DiscoveredMember predicted = member;
         for (MinorVersion from = first; !from.equals(target); from = from.towards(target)) {
             MinorVersion to = from.towards(target);
-            if (!ConfigTranslator.knows(from, to) || member.isKeptFor(to, from)) {
+            if (!ConfigTranslator.supports(from, to) || member.isKeptFor(to, from)) {
                 break;
             }
             MemberConfig config = predicted.config(from);
-            if (config.trouble().isPresent()) {
+            if (config.parseError().isPresent()) {
                 break;
             }
             ConfigTranslation translation = ConfigTranslator.translate(config, from, to);
@@ -113,8 +113,8 @@ public final class VersionChangeCheck {
     }
 
     /** Reports an install directory that is not writable. */
-    static Optional<HostProblem> fixed(DiscoveredMember member) {
-        return member.fixed()
+    static Optional<HostProblem> readOnlyDirectory(DiscoveredMember member) {
+        return member.readOnlyDirectory()
                 .map(directory ->
                         new HostProblem(
                                 "cannot write to " + directory + ", where etcd is installed",
@@ -123,8 +123,8 @@ public final class VersionChangeCheck {
     }
 
     /** Reports a staging directory that is mounted noexec. */
-    static Optional<HostProblem> barred(DiscoveredMember member) {
-        return member.barred()
+    static Optional<HostProblem> noexecDirectory(DiscoveredMember member) {
+        return member.noexecDirectory()
                 .map(directory ->
                         new HostProblem(
                                 "cannot run binaries from "
@@ -156,8 +156,8 @@ public final class VersionChangeCheck {
             MemberConfig config,
             double freeSpaceFactor,
             List<HostProblem> found) {
-        Optional<DiscoveredMember.DataFolder> data = member.dataFolder(config);
-        if (data.isEmpty() && config.trouble().isEmpty()) {
+        Optional<DiscoveredMember.DataDirectory> data = member.dataDirectory(config);
+        if (data.isEmpty() && config.parseError().isEmpty()) {
             found.add(
                     new HostProblem(
                             "its data directory "

@@ -87,7 +87,7 @@ public final class LeaderStepDownModule
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<LeaderStepDownArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<LeaderStepDownArguments> call, Act act)
             throws Failure, InterruptedException {
         return new LeadershipTransfer(
                         MemberAccessByHost.of(call, LeaderStepDownArguments::access),
@@ -104,8 +104,8 @@ public final class LeaderStepDownModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<LeaderStepDownArguments> call) {
-        Value.Fields given = call.done().orElseGet(ModuleCall::nothing);
+    public Value.MapValue result(State state, ModuleCall<LeaderStepDownArguments> call) {
+        Value.MapValue given = call.done().orElseGet(ModuleCall::nothing);
         return new ResultBuilder()
                 .put("handed_to", ResultBuilder.field(given, "handed_to", new Value.Text("")))
                 .fields();

@@ -71,7 +71,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                 return Optional.empty(); // leadership has already moved
             }
             MemberReport.Answered successor =
-                    heir(state, host.name(), wanted)
+                    chooseSuccessor(state, host.name(), wanted)
                             .orElseThrow(() ->
                                     Failure.of(
                                                     Failure.Kind.REFUSED,
@@ -80,7 +80,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                                             .help("start the other members first"));
             host.reportProgress("leadership " + host.name() + " → " + successor.host());
             try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-                if (goes(host, rpc, successor.status().id(), leader.get().status().raftTerm())) {
+                if (tryTransfer(host, rpc, successor.status().id(), leader.get().status().raftTerm())) {
                     return Optional.of(successor.host());
                 }
             } catch (Failure refused) {
@@ -101,7 +101,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
      * @throws Failure if it did not move; etcd's own error is reported only then, because a busy
      *     member may respond late and still complete the transfer
      */
-    static boolean goes(HostAccess host, EtcdClient rpc, long successor, long term)
+    static boolean tryTransfer(HostAccess host, EtcdClient rpc, long successor, long term)
             throws Failure, InterruptedException {
         Failure failure =
                 Failure.of(Failure.Kind.FAILED, "leadership did not leave " + host.name())
@@ -116,7 +116,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
         }
         Countdown countdown = new Countdown(timeout);
         while (true) {
-            switch (way(rpc.status(), term)) {
+            switch (progress(rpc.status(), term)) {
                 case GONE -> {
                     return true;
                 }
@@ -133,7 +133,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
     }
 
     /** The progress of a leadership transfer. */
-    enum Way {
+    enum Progress {
         GOING,
         GONE,
         BACK
@@ -145,24 +145,24 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
      * @param term its term when the transfer began; leading in a later term means that it was
      *     re-elected
      */
-    static Way way(MemberStatus now, long term) {
+    static Progress progress(MemberStatus now, long term) {
         if (now.leads()) {
-            return now.raftTerm() > term ? Way.BACK : Way.GOING;
+            return now.raftTerm() > term ? Progress.BACK : Progress.GOING;
         }
-        return now.leader() == 0 ? Way.GOING : Way.GONE;
+        return now.leader() == 0 ? Progress.GOING : Progress.GONE;
     }
 
     /**
      * Chooses the next leader among the healthy voters without corrupt data, preferring the wanted
      * version and then the highest applied index.
      */
-    static Optional<MemberReport.Answered> heir(
+    static Optional<MemberReport.Answered> chooseSuccessor(
             ClusterState state, String leader, Optional<VersionNumber> wanted) {
         Comparator<MemberReport.Answered> best =
                 Comparator.comparing((MemberReport.Answered a) ->
                         wanted.filter(w -> isOf(a.status().version(), w)).isPresent());
         return state.answered().stream()
-                .filter(a -> !a.host().equals(leader) && a.well() && !a.status().learner())
+                .filter(a -> !a.host().equals(leader) && a.isHealthy() && !a.status().learner())
                 .filter(a ->
                         !state.alarms()
                                 .contains(new MemberAlarm(a.status().id(), MemberAlarm.CORRUPT)))

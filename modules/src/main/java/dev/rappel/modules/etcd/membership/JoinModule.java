@@ -173,7 +173,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<JoinArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<JoinArguments> call, Act act)
             throws Failure, InterruptedException {
         StepRunner.run(host, act.subject() + " was not changed", act.steps());
         Optional<JoinStep> step = act.effects(JoinStep.class).findFirst();
@@ -279,7 +279,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<JoinArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<JoinArguments> call) {
         return ModuleCall.nothing();
     }
 }

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.certificates.LocalCertificateFolder;
+import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -102,7 +102,7 @@ record JoinPlanner(
         ReferencedFiles references =
                 new ReferencedFiles(
                         config,
-                        member.process().map(DiscoveredMember.RunningMember::folder).orElse("/"));
+                        member.process().map(DiscoveredMember.RunningMember::workingDirectory).orElse("/"));
         List<Act> acts = new ArrayList<>();
         if (existingLearner.isEmpty()) {
             clearHost(newHost, references, own).ifPresent(acts::add);
@@ -116,7 +116,7 @@ record JoinPlanner(
                         member,
                         references,
                         own,
-                        new LocalCertificateFolder(call.args().certificates()));
+                        new LocalCertificateDirectory(call.args().certificates()));
         acts.addAll(copy.acts(written));
         checkConfig(source, member, written, minor);
         checkCertificate(references, copy, peerUrls);
@@ -151,7 +151,7 @@ record JoinPlanner(
         }
         return member.installed()
                 .map(MinorVersion::of)
-                .filter(m -> ConfigTranslator.knows(m, m))
+                .filter(m -> ConfigTranslator.supports(m, m))
                 .orElseThrow(() ->
                         refused(
                                 "cannot determine the version of the other members",
@@ -185,7 +185,7 @@ record JoinPlanner(
             String learnerHost = leaving.learnerHosts().get(other.id());
             if (learnerHost != null && !itself) {
                 checkJoinsEarlier(other, learnerHost);
-            } else if (MembersToRemove.isAway(other, cluster) && !(itself && other.learner())) {
+            } else if (MembersToRemove.isUnavailable(other, cluster) && !(itself && other.learner())) {
                 throw refused(
                         "member %s is not serving on any host of this play, and no member can join while one is down"
                                 .formatted(MembersToRemove.names(List.of(other))),
@@ -229,7 +229,7 @@ record JoinPlanner(
                 == DowngradeStatus.ON) {
             throw refused(
                     "a downgrade is enabled, and no member can join until it has ended",
-                    PendingDowngradeProbe.CALL_OFF);
+                    PendingDowngradeProbe.CANCEL_HELP);
         }
     }
 
@@ -252,13 +252,13 @@ record JoinPlanner(
             throws Failure, InterruptedException {
         Optional<PeerCertificateCheck> shown = certificate("peer-", references, copy);
         if (shown.isPresent()) {
-            shown.get().answers(peerUrls);
+            shown.get().checkIncoming(peerUrls);
         }
         // Since 3.5 a member may use a separate client certificate for outgoing peer connections.
         Optional<PeerCertificateCheck> own =
                 certificate("peer-client-", references, copy).or(() -> shown);
         if (own.isPresent()) {
-            own.get().calls(peerUrls, remainingMembers());
+            own.get().checkOutgoing(peerUrls, remainingMembers());
         }
     }
 

@@ -17,7 +17,7 @@ sealed interface JoinStep extends Effect {
      *
      * @param host the inventory name of the source host
      */
-    record CopyFile(String host, String from, String to, MemberFileOwnership.Rights rights)
+    record CopyFile(String host, String from, String to, MemberFileOwnership.Permissions rights)
             implements JoinStep {}
 
     /** Cancels the cluster's downgrade: while one is enabled, no member can start without data. */

@@ -29,7 +29,7 @@ final class JoinVersions {
      */
     static Optional<MemberReport.Answered> template(ClusterState cluster) {
         return cluster.answered().stream()
-                .filter(member -> member.well() && !member.status().learner())
+                .filter(member -> member.isHealthy() && !member.status().learner())
                 .reduce((best, next) -> minor(next).compareTo(minor(best)) > 0 ? next : best);
     }
 
@@ -92,7 +92,7 @@ final class JoinVersions {
                 if (newest.equals(Optional.of(voter.name()))) {
                     try (EtcdClient client = MemberConnector.open(voter, connections)) {
                         client.downgrade(
-                                DowngradeAction.CANCEL, "", EtcdClient.CALL.multipliedBy(4));
+                                DowngradeAction.CANCEL, "", EtcdClient.CALL_TIMEOUT.multipliedBy(4));
                     }
                 }
             }

@@ -135,7 +135,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         }
         if (member.process().isPresent()
                 && leaving.on(host.name())
-                        .filter(m -> !MembersToRemove.isAway(m, cluster))
+                        .filter(m -> !MembersToRemove.isUnavailable(m, cluster))
                         .isEmpty()) {
             // It would be stopped without a guard, as a member that no longer counts.
             Optional<ListedMember> heard =
@@ -150,10 +150,10 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
             }
         }
         String data =
-                member.dataFolder(config.get()).map(DiscoveredMember.DataFolder::path).orElse("");
+                member.dataDirectory(config.get()).map(DiscoveredMember.DataDirectory::path).orElse("");
         String wal = config.get().value("wal-dir").filter(w -> w.startsWith("/")).orElse("");
         return new State(
-                leaving.on(host.name()).filter(m -> !MembersToRemove.isAway(m, cluster)),
+                leaving.on(host.name()).filter(m -> !MembersToRemove.isUnavailable(m, cluster)),
                 votersAfterRemoval(cluster, leaving),
                 member.unit(),
                 !member.property("ActiveState").matches("inactive|failed")
@@ -261,7 +261,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                         && voters.stream()
                                 .allMatch(v ->
                                         state.byId(v.id())
-                                                .filter(MemberReport.Answered::well)
+                                                .filter(MemberReport.Answered::isHealthy)
                                                 .isPresent())
                         && state.alarms().stream().noneMatch(MemberAlarm::isCorrupt);
         if (!spare) {
@@ -278,7 +278,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
         if (LeadershipTransfer.is(act)) {
@@ -319,7 +319,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<RemovalArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<RemovalArguments> call) {
         return ModuleCall.nothing();
     }
 }

@@ -115,7 +115,7 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
         new MembershipChange(host, connections(call)).remove(PlannedMemberRemoval.of(act).member());
         return ModuleCall.nothing();
@@ -137,7 +137,7 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
     }
 
     @Override
-    public Value.Fields result(LostMemberSearch state, ModuleCall<RemovalArguments> call) {
+    public Value.MapValue result(LostMemberSearch state, ModuleCall<RemovalArguments> call) {
         return ModuleCall.nothing();
     }
 }

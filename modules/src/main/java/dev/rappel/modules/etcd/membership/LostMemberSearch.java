@@ -18,10 +18,10 @@ public sealed interface LostMemberSearch {
      * The named members are not serving.
      *
      * @param others the number of other voters
-     * @param well how many of those are serving
+     * @param healthy how many of those are serving
      * @param needed how many must serve for the removal to be committed
      */
-    record Named(List<ListedMember> members, int others, int well, int needed)
+    record Named(List<ListedMember> members, int others, int healthy, int needed)
             implements LostMemberSearch {
         public Named {
             members = List.copyOf(members);
@@ -49,7 +49,7 @@ public sealed interface LostMemberSearch {
         List<String> names = named.names();
         if (names.isEmpty()) {
             return cluster.voters().stream()
-                    .filter(m -> MembersToRemove.isAway(m, cluster))
+                    .filter(m -> MembersToRemove.isUnavailable(m, cluster))
                     .findFirst()
                     .<LostMemberSearch>map(Unnamed::new)
                     .orElseGet(() -> new None(Optional.empty()));
@@ -68,7 +68,7 @@ public sealed interface LostMemberSearch {
         }
         List<ListedMember> others =
                 cluster.voters().stream().filter(m -> !lost.contains(m)).toList();
-        int away = (int) others.stream().filter(m -> MembersToRemove.isAway(m, cluster)).count();
+        int away = (int) others.stream().filter(m -> MembersToRemove.isUnavailable(m, cluster)).count();
         return new Named(
                 lost, others.size(), others.size() - away, cluster.voters().size() / 2 + 1);
     }

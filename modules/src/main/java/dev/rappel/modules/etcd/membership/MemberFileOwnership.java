@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * The user of a healthy member, and the permissions of its files and directories.
  *
  * @param user the member's user, group, home directory and shell; empty for root
- * @param rights the permissions, by path
+ * @param permissions the permissions, by path
  */
-record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> rights) {
+record MemberFileOwnership(Optional<List<String>> user, Map<String, Permissions> permissions) {
     /**
      * @param mode permission bits in octal
      * @param owner {@code user:group}
      */
-    record Rights(String mode, String owner) {
+    record Permissions(String mode, String owner) {
         /** Formats the permissions for a plan, such as {@code 0644, root:root}. */
         String describe() {
             return "0".repeat(Math.max(0, 4 - mode.length())) + mode + ", " + owner;
@@ -38,13 +38,13 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> righ
                                 paths.stream())
                         .toArray(String[]::new);
         Optional<List<String>> user = Optional.empty();
-        Map<String, Rights> rights = new HashMap<>();
+        Map<String, Permissions> rights = new HashMap<>();
         String script = ScriptFactory.text(MemberFileOwnership.class, "source.sh");
         for (String line :
                 host.run(ScriptFactory.reading(script, arguments)).out().lines().toList()) {
             String[] part = line.split(" ", 4);
             if (part[0].equals("path")) {
-                rights.put(part[3], new Rights(part[1], part[2]));
+                rights.put(part[3], new Permissions(part[1], part[2]));
             } else {
                 user = Optional.of(List.of(line.substring("user ".length()).split(":", 4)));
             }
@@ -53,12 +53,12 @@ record MemberFileOwnership(Optional<List<String>> user, Map<String, Rights> righ
     }
 
     /** The permissions of a file, or the defaults if the source host has no such file. */
-    Rights of(String path) {
-        return rights.getOrDefault(path, new Rights("644", "root:root"));
+    Permissions of(String path) {
+        return permissions.getOrDefault(path, new Permissions("644", "root:root"));
     }
 
     /** The permissions of a directory, or the defaults if the source host has no such directory. */
-    Rights ofFolder(String path) {
-        return rights.getOrDefault(path, new Rights("755", "root:root"));
+    Permissions ofDirectory(String path) {
+        return permissions.getOrDefault(path, new Permissions("755", "root:root"));
     }
 }

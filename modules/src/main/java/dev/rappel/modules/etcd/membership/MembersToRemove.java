@@ -63,7 +63,7 @@ record MembersToRemove(
         // An unknown name is either an already removed member or a typo.
         List<ListedMember> silent =
                 cluster.listed().stream()
-                        .filter(m -> isAway(m, cluster) && !found.contains(m))
+                        .filter(m -> isUnavailable(m, cluster) && !found.contains(m))
                         .filter(m -> !learnerHosts.containsKey(m.id()))
                         .toList();
         if (unknown.isPresent() && !silent.isEmpty()) {
@@ -77,13 +77,13 @@ record MembersToRemove(
     }
 
     /** Whether a member is down or has lost its leader; a merely slow member does not count. */
-    static boolean isAway(ListedMember member, ClusterState cluster) {
+    static boolean isUnavailable(ListedMember member, ClusterState cluster) {
         return cluster.byId(member.id()).filter(a -> a.status().leader() != 0).isEmpty();
     }
 
     /** The members that do not serve: they leave before others join. */
     List<ListedMember> lost() {
-        return listed.stream().filter(m -> isAway(m, cluster)).toList();
+        return listed.stream().filter(m -> isUnavailable(m, cluster)).toList();
     }
 
     /** The member to remove on a host, if any. */
@@ -112,7 +112,7 @@ record MembersToRemove(
 
     /** The number of hosts in the play that keep or get a member. */
     long stayingHosts() {
-        return cluster.seen().stream().filter(report -> !concern(report.host())).count();
+        return cluster.reports().stream().filter(report -> !concern(report.host())).count();
     }
 
     /** The member's name, or its id if it has no name yet. */

@@ -63,7 +63,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                 return;
             }
             try (EtcdClient member =
-                    MemberConnector.open(speaker(cluster, host.partitionHosts()), connections)) {
+                    MemberConnector.open(coordinator(cluster, host.partitionHosts()), connections)) {
                 call.to(member);
             } catch (Failure refused) {
 
@@ -114,7 +114,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      * Returns the leader's host, or else that of the first serving voter. A removed member exits as
      * soon as the leader drops it, possibly before it has answered the request.
      */
-    static HostAccess speaker(ClusterState cluster, List<HostAccess> hosts) throws Failure {
+    static HostAccess coordinator(ClusterState cluster, List<HostAccess> hosts) throws Failure {
         List<HostAccess> voters = cluster.voters(hosts);
         Optional<String> leader = cluster.leader().map(MemberReport::host);
         return voters.stream()

@@ -10,7 +10,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.certificates.LocalCertificateFolder;
+import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.host.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.DiscoveredMember.FoundText;
@@ -44,7 +44,7 @@ final class NewMemberSetup {
     private final DiscoveredMember member;
     private final ReferencedFiles references;
     private final NameAndAddressMapping mapping;
-    private final LocalCertificateFolder certificates;
+    private final LocalCertificateDirectory certificates;
     private final SequencedMap<String, NewFile> files = new LinkedHashMap<>();
 
     /** Files that are not text, each with its path on the source and its SHA-256. */
@@ -53,7 +53,7 @@ final class NewMemberSetup {
     private record BinaryFile(String like, String sha256) {}
 
     /** The directories to create, each mapped to the source directory whose permissions it gets. */
-    private final SequencedMap<String, String> folders = new TreeMap<>();
+    private final SequencedMap<String, String> directories = new TreeMap<>();
 
     /** The symbolic links through which the member refers to files, mapped to their targets. */
     private final SequencedMap<String, String> links = new LinkedHashMap<>();
@@ -87,7 +87,7 @@ final class NewMemberSetup {
             DiscoveredMember member,
             ReferencedFiles references,
             NameAndAddressMapping mapping,
-            LocalCertificateFolder certificates) {
+            LocalCertificateDirectory certificates) {
         this.source = source;
         this.host = host;
         this.member = member;
@@ -179,7 +179,7 @@ final class NewMemberSetup {
         }
         Optional<Path> given = certificates.find(host.name(), path);
         if (given.isPresent()) {
-            files.put(path, new NewFile(like, LocalCertificateFolder.content(given.get())));
+            files.put(path, new NewFile(like, LocalCertificateDirectory.content(given.get())));
             return;
         }
         byte[] bytes =
@@ -220,9 +220,9 @@ final class NewMemberSetup {
                             .find(host.name(), now)
                             .or(() -> certificates.findOwn(host.name(), path));
             if (given.isPresent()) {
-                files.put(now, new NewFile(path, LocalCertificateFolder.content(given.get())));
+                files.put(now, new NewFile(path, LocalCertificateDirectory.content(given.get())));
             } else {
-                notGiven.put(now, certificates.place(host.name(), now));
+                notGiven.put(now, certificates.expectedPath(host.name(), now));
             }
         }
     }
@@ -230,31 +230,31 @@ final class NewMemberSetup {
     private void addDirectories() {
         Stream.of(references.dataDir(), references.path("wal-dir"))
                 .flatMap(Optional::stream)
-                .forEach(path -> folders.put(mapping.path(path), path));
+                .forEach(path -> directories.put(mapping.path(path), path));
         String working = member.property("WorkingDirectory").replaceFirst("^[!-]", "");
         if (working.startsWith("/") && working.length() > 1) {
-            folders.put(working, working);
+            directories.put(working, working);
         }
         links.keySet().removeIf(name -> !name.startsWith("/") || paths().contains(name));
-        SequencedSet<String> within = new LinkedHashSet<>(folders.keySet());
+        SequencedSet<String> within = new LinkedHashSet<>(directories.keySet());
         within.addAll(paths());
         within.addAll(references.logs());
         within.addAll(links.keySet());
         for (String path : within) {
             for (int at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) {
                 String parent = path.substring(0, at);
-                folders.putIfAbsent(parent, parent);
+                directories.putIfAbsent(parent, parent);
             }
         }
     }
 
     private List<Act> differences() throws Failure, InterruptedException {
-        List<String> like = new ArrayList<>(folders.values());
+        List<String> like = new ArrayList<>(directories.values());
         files.values().forEach(f -> like.add(f.like()));
         binaryFiles.values().forEach(f -> like.add(f.like()));
         like.addAll(references.logs());
         MemberFileOwnership sourceOwnership = MemberFileOwnership.of(source, member, like);
-        List<String> paths = new ArrayList<>(folders.keySet());
+        List<String> paths = new ArrayList<>(directories.keySet());
         paths.addAll(paths());
         paths.addAll(references.logs());
         paths.addAll(links.keySet());
@@ -268,7 +268,7 @@ final class NewMemberSetup {
                 .filter(_ -> !hostState.user())
                 .map(NewMemberSetup::user)
                 .ifPresent(acts::add);
-        folders(sourceOwnership, hostState).ifPresent(acts::add);
+        directories(sourceOwnership, hostState).ifPresent(acts::add);
         files.forEach((path, file) -> {
             if (!hostState.has(path, file.content().sha256())) {
                 acts.add(file(path, file, sourceOwnership.of(file.like())));
@@ -295,8 +295,8 @@ final class NewMemberSetup {
         });
         // The member's user may be allowed to write its log, but not to create it.
         for (String log : references.logs()) {
-            if (sourceOwnership.rights().containsKey(log) && !hostState.files().containsKey(log)) {
-                MemberFileOwnership.Rights rights = sourceOwnership.of(log);
+            if (sourceOwnership.permissions().containsKey(log) && !hostState.files().containsKey(log)) {
+                MemberFileOwnership.Permissions rights = sourceOwnership.of(log);
                 acts.add(
                         Act.quiet(
                                 Act.Kind.CREATE,
@@ -357,13 +357,13 @@ final class NewMemberSetup {
                         user.toArray(String[]::new)));
     }
 
-    private Optional<Act> folders(MemberFileOwnership sourceOwnership, JoiningHostState hostState) {
+    private Optional<Act> directories(MemberFileOwnership sourceOwnership, JoiningHostState hostState) {
         List<String> created = new ArrayList<>();
         List<String> described = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
-        folders.forEach((path, like) -> {
+        directories.forEach((path, like) -> {
             if (!hostState.folders().contains(path)) {
-                MemberFileOwnership.Rights rights = sourceOwnership.ofFolder(like);
+                MemberFileOwnership.Permissions rights = sourceOwnership.ofDirectory(like);
                 created.add(path);
                 described.add(rights.describe());
                 arguments.addAll(List.of(rights.mode(), rights.owner(), path));
@@ -381,7 +381,7 @@ final class NewMemberSetup {
                                         arguments.toArray(String[]::new))));
     }
 
-    private Act file(String path, NewFile file, MemberFileOwnership.Rights rights) {
+    private Act file(String path, NewFile file, MemberFileOwnership.Permissions rights) {
         Step put =
                 new Step.Put(
                         new Upload(
@@ -404,7 +404,7 @@ final class NewMemberSetup {
     }
 
     private Act copyBinary(DiscoveredMember.Program program) {
-        MemberFileOwnership.Rights rights = new MemberFileOwnership.Rights("755", "root:root");
+        MemberFileOwnership.Permissions rights = new MemberFileOwnership.Permissions("755", "root:root");
         return Act.quiet(
                         Act.Kind.CREATE,
                         program.path(),

@@ -31,7 +31,7 @@ record PeerCertificateCheck(
      * @param peerUrls the new member's peer URLs
      * @throws Failure of kind REFUSED if the peers would reject it
      */
-    void answers(List<String> peerUrls) throws Failure {
+    void checkIncoming(List<String> peerUrls) throws Failure {
         List<X509Certificate> chain = chain();
         CertificateNames names = CertificateNames.of(chain.getFirst());
         for (String written : peerUrls) {
@@ -56,7 +56,7 @@ record PeerCertificateCheck(
      * @param peerUrls the new member's peer URLs, for the help text
      * @throws Failure of kind REFUSED if either side would reject the handshake
      */
-    void calls(List<String> peerUrls, List<ListedMember> others)
+    void checkOutgoing(List<String> peerUrls, List<ListedMember> others)
             throws Failure, InterruptedException {
         List<X509Certificate> chain = chain();
         List<X509Certificate> trusted =

@@ -28,7 +28,7 @@ final class UnreachableHostsCheck {
         }
         // A lost member need not be named after its host. That explanation is accepted only if it
         // leaves an odd number of voters: otherwise the host is more likely the replacement.
-        List<String> reachable = cluster.seen().stream().map(MemberReport::host).toList();
+        List<String> reachable = cluster.reports().stream().map(MemberReport::host).toList();
         long lostElsewhere =
                 leaving.names().stream()
                         .filter(name -> !reachable.contains(name) && !unreachable.contains(name))

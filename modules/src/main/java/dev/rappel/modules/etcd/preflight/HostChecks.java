@@ -65,7 +65,7 @@ final class HostChecks {
     private void options(HostReport seen, MinorVersion now) {
         seen.member()
                 .filter(m -> m.isUnit() && !now.equals(step.to()))
-                .filter(_ -> ConfigTranslator.knows(now, step.to()))
+                .filter(_ -> ConfigTranslator.supports(now, step.to()))
                 .filter(m -> !m.isKeptFor(step.to(), now))
                 .ifPresent(member ->
                         ConfigTranslator.translate(member.config(now), now, step.to())

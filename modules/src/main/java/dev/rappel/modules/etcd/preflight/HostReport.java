@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.HostProblem;
-import dev.rappel.modules.etcd.host.PackagedProgram;
+import dev.rappel.modules.etcd.host.PackagedBinary;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,16 +15,16 @@ import java.util.Optional;
  * @param packaged its binaries that belong to packages
  * @param files problems with the files that the member opens at startup
  * @param ahead how many seconds its clock is ahead of the controller's
- * @param blur the uncertainty of {@code ahead} in seconds, due to the round trip
+ * @param uncertainty the uncertainty of {@code ahead} in seconds, due to the round trip
  */
 record HostReport(
         String host,
         Optional<DiscoveredMember> member,
         Optional<ClusterProblem> trouble,
-        List<PackagedProgram> packaged,
+        List<PackagedBinary> packaged,
         List<HostProblem> files,
         double ahead,
-        double blur) {
+        double uncertainty) {
     HostReport {
         packaged = List.copyOf(packaged);
         files = List.copyOf(files);

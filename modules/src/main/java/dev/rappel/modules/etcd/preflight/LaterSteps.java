@@ -54,7 +54,7 @@ final class LaterSteps {
     private static boolean hasAuthentication(HostAccess host, MemberAccessByHost connections)
             throws InterruptedException {
         try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
-            return rpc.account() == AuthStatus.ON;
+            return rpc.authStatus() == AuthStatus.ON;
         } catch (Failure unavailable) {
             return false; // The first step's preflight reports why.
         }
@@ -69,7 +69,7 @@ final class LaterSteps {
         try {
             DiscoveredMember member = discovery.on(host, connections.of(host).unit());
             // In the middle of a step, the files may already be written for the next minor.
-            if (member.runsOldConfig() || member.runsOldProgram()) {
+            if (member.runsOldConfig() || member.runsOldBinary()) {
                 return List.of();
             }
             return member.process().flatMap(DiscoveredMember.RunningMember::version).stream()
@@ -90,10 +90,10 @@ final class LaterSteps {
 
     /** Checks the release of each step, given in order. */
     static List<ClusterProblem> ofReleases(
-            List<LocalReleaseFolder.Archive> releases, boolean anyPatch) {
+            List<LocalReleaseDirectory.Archive> releases, boolean anyPatch) {
         List<ClusterProblem> problems = new ArrayList<>();
-        LocalReleaseFolder.Archive first = releases.getFirst();
-        for (LocalReleaseFolder.Archive release : releases.subList(1, releases.size())) {
+        LocalReleaseDirectory.Archive first = releases.getFirst();
+        for (LocalReleaseDirectory.Archive release : releases.subList(1, releases.size())) {
             MinorVersion minor = MinorVersion.of(release.version());
             if (!anyPatch) {
                 VersionStep.tooOld(

@@ -43,7 +43,7 @@ public final class NextVersionModule
      */
     public record State(
             MinorVersion from,
-            LocalReleaseFolder releases,
+            LocalReleaseDirectory releases,
             boolean planned,
             List<ClusterProblem> laterProblems,
             boolean rollback,
@@ -139,7 +139,7 @@ public final class NextVersionModule
                             .filter(MemberStatus.Downgrade::enabled)
                             .flatMap(enabled -> MinorVersion.parse(enabled.target()).stream())
                             .findFirst();
-            LocalReleaseFolder releases = LocalReleaseFolder.of(call.args().archives());
+            LocalReleaseDirectory releases = LocalReleaseDirectory.of(call.args().archives());
             Optional<MinorVersion> abandoned = abandonedDowngrade(running, downgrade, call.args());
             MinorVersion target = MinorVersion.of(call.args().target());
             MinorVersion from = abandoned.orElseGet(() -> farthest(running, target));
@@ -248,7 +248,7 @@ public final class NextVersionModule
         if ((state.from().equals(to) && !patchKnownLater) || call.done().isPresent()) {
             return new Change.None<>();
         }
-        LocalReleaseFolder.Archive archive = state.releases().of(to, target).orElseThrow();
+        LocalReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
         String description =
                 state.rollback()
                         ? "abandon the downgrade and restore the previous binaries"
@@ -273,10 +273,10 @@ public final class NextVersionModule
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<NextVersionArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<NextVersionArguments> call) {
         VersionNumber target = call.args().target();
         MinorVersion to = state.to(target);
-        LocalReleaseFolder.Archive archive = state.releases().of(to, target).orElseThrow();
+        LocalReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
         return new ResultBuilder()
                 .put("from", state.from().toString())
                 .put("to", to.toString())

@@ -151,7 +151,7 @@ final class PreflightChecks {
             }
         }
         if (needsUser()) {
-            context.cluster().seen().stream()
+            context.cluster().reports().stream()
                     .filter(PreflightChecks::wasRefused)
                     .map(MemberReport::host)
                     .forEach(reported::add);
@@ -160,7 +160,7 @@ final class PreflightChecks {
                         new ClusterProblem(
                                 "the cluster",
                                 "authentication is on, and no user was given",
-                                AuthStatus.TELL_WHO));
+                                AuthStatus.CREDENTIALS_HELP));
             }
         }
         ClusterHealthCheck.findings(context.cluster()).stream()
@@ -169,25 +169,25 @@ final class PreflightChecks {
     }
 
     private boolean needsUser() {
-        return context.account() == AuthStatus.ON
+        return context.authStatus() == AuthStatus.ON
                 && args.access().user().isEmpty()
-                && context.cluster().seen().stream().allMatch(PreflightChecks::wasRefused);
+                && context.cluster().reports().stream().allMatch(PreflightChecks::wasRefused);
     }
 
     /** A member that reports its status without authentication may still refuse a read. */
     private static boolean wasRefused(MemberReport seen) {
         return switch (seen) {
             case MemberReport.Silent _ -> true;
-            case MemberReport.Answered answered -> answered.readTrouble().isPresent();
+            case MemberReport.Answered answered -> answered.readFailure().isPresent();
         };
     }
 
     private void authentication() {
         boolean crosses = crossesOldest();
-        if (crosses && context.account() == AuthStatus.ON) {
+        if (crosses && context.authStatus() == AuthStatus.ON) {
             found.add(AUTHENTICATION_ACROSS_34);
         } else if (crosses
-                && context.account() == AuthStatus.UNKNOWN
+                && context.authStatus() == AuthStatus.UNKNOWN
                 && !context.cluster().answered().isEmpty()) {
             found.add(
                     new ClusterProblem(
@@ -211,9 +211,9 @@ final class PreflightChecks {
                                     + (step.to().equals(OLDEST)
                                             ? "would stop as soon as one runs " + OLDEST
                                             : "cannot restart until it is cancelled"),
-                            PendingDowngradeProbe.CALL_OFF));
+                            PendingDowngradeProbe.CANCEL_HELP));
         } else if (context.pending() == DowngradeStatus.UNKNOWN
-                && context.account() != AuthStatus.ON
+                && context.authStatus() != AuthStatus.ON
                 && context.cluster().hasQuorum()) {
             found.add(
                     new ClusterProblem(
@@ -295,7 +295,7 @@ final class PreflightChecks {
                                                     + MinorVersion.parse(d.target())
                                                             .map(MinorVersion::next)
                                                             .orElse(step.from())
-                                                            .playbookBack())));
+                                                            .rollbackPlaybook())));
         }
     }
 
@@ -330,13 +330,13 @@ final class PreflightChecks {
         double blur =
                 context.hosts().stream()
                         .filter(h -> h.ahead() == median)
-                        .mapToDouble(HostReport::blur)
+                        .mapToDouble(HostReport::uncertainty)
                         .max()
                         .orElse(0);
         for (HostReport seen : context.hosts()) {
             double off = seen.ahead() - median;
             if (seen.member().isPresent()
-                    && Math.abs(off) - seen.blur() - blur > MAX_CLOCK_SKEW_SECONDS) {
+                    && Math.abs(off) - seen.uncertainty() - blur > MAX_CLOCK_SKEW_SECONDS) {
                 found.add(
                         new ClusterProblem(
                                 seen.host(),
@@ -358,7 +358,7 @@ final class PreflightChecks {
             MinorVersion now = context.runs(seen).map(MinorVersion::of).orElse(step.from());
             if (seen.member().filter(DiscoveredMember::isUnit).isEmpty()
                     || now.equals(step.to())
-                    || !ConfigTranslator.knows(now, step.to())) {
+                    || !ConfigTranslator.supports(now, step.to())) {
                 continue;
             }
             MemberConfig config = seen.member().get().config(now);

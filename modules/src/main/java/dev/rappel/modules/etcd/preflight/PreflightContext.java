@@ -18,7 +18,7 @@ import dev.rappel.modules.etcd.host.DiscoveredMember;
 import dev.rappel.modules.etcd.host.HostProblem;
 import dev.rappel.modules.etcd.host.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.MemberDiscovery;
-import dev.rappel.modules.etcd.host.PackagedProgram;
+import dev.rappel.modules.etcd.host.PackagedBinary;
 import dev.rappel.modules.etcd.host.RevocationListCheck;
 import dev.rappel.modules.etcd.host.StartupFilesCheck;
 import dev.rappel.modules.etcd.host.StartupPlacesCheck;
@@ -36,7 +36,7 @@ import java.util.Optional;
  *
  * @param hosts each host of the play, in inventory order
  * @param cluster the members' responses
- * @param account whether authentication is on
+ * @param authStatus whether authentication is on
  * @param pending whether a downgrade is enabled that no member reports
  * @param machine the architecture of the release; empty if no release was given
  * @param offered the version of the release; empty if no release was given
@@ -45,7 +45,7 @@ import java.util.Optional;
 record PreflightContext(
         List<HostReport> hosts,
         ClusterState cluster,
-        AuthStatus account,
+        AuthStatus authStatus,
         DowngradeStatus pending,
         Optional<String> machine,
         Optional<VersionNumber> offered,
@@ -74,7 +74,7 @@ record PreflightContext(
         List<HostAccess> all = host.partitionHosts();
         List<HostReport> hosts = Parallel.all(all, h -> inspect(h, connections, to, discovery));
         ClusterState cluster = ClusterQuery.at(host, connections);
-        AuthStatus account = account(all, hosts, cluster, connections);
+        AuthStatus account = authStatus(all, hosts, cluster, connections);
         // Without a user, etcd would reject this request; the missing user is reported elsewhere.
         DowngradeStatus pending =
                 account == AuthStatus.ON && connections.of(host).user().isEmpty()
@@ -131,7 +131,7 @@ record PreflightContext(
                     host.name(),
                     Optional.of(member),
                     Optional.empty(),
-                    PackagedProgram.answer(host.run(PackagedProgram.ask(member))),
+                    PackagedBinary.answer(host.run(PackagedBinary.ask(member))),
                     files,
                     member.clock() - (before + took / 2),
                     took / 2);
@@ -153,7 +153,7 @@ record PreflightContext(
      * requests for lack of credentials. A 3.4 member is preferred: 3.5 sends the request through
      * the raft log, and 3.4 before 3.4.31 crashes on that entry.
      */
-    private static AuthStatus account(
+    private static AuthStatus authStatus(
             List<HostAccess> all,
             List<HostReport> hosts,
             ClusterState cluster,
@@ -173,24 +173,24 @@ record PreflightContext(
             }
         }
         List<HostAccess> healthy = cluster.voters(all).stream().limit(1).toList();
-        AuthStatus status = account(oldest, connections);
+        AuthStatus status = authStatus(oldest, connections);
         return status != AuthStatus.UNKNOWN || fragile
                 ? status
-                : account(healthy.isEmpty() ? all : healthy, connections);
+                : authStatus(healthy.isEmpty() ? all : healthy, connections);
     }
 
-    private static AuthStatus account(List<HostAccess> asked, MemberAccessByHost connections)
+    private static AuthStatus authStatus(List<HostAccess> asked, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return Parallel.all(asked, h -> account(h, connections)).stream()
+        return Parallel.all(asked, h -> authStatus(h, connections)).stream()
                 .filter(a -> a != AuthStatus.UNKNOWN)
                 .findFirst()
                 .orElse(AuthStatus.UNKNOWN);
     }
 
-    private static AuthStatus account(HostAccess host, MemberAccessByHost connections)
+    private static AuthStatus authStatus(HostAccess host, MemberAccessByHost connections)
             throws InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            return rpc.account();
+            return rpc.authStatus();
         } catch (Failure e) {
             return AuthStatus.UNKNOWN;
         }

@@ -68,11 +68,11 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                     .results(
                             new DeclaredOutput(
                                     "rewrites",
-                                    new ValueType.Items(ValueType.Simple.TEXT),
+                                    new ValueType.ListType(ValueType.Simple.TEXT),
                                     "The rewrites that will be applied to the members' configuration."),
                             new DeclaredOutput(
                                     "left",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "How many members do not run that version yet."));
 
     private final MemberDiscovery discovery;
@@ -137,7 +137,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<PreflightArguments> call, Act act) {
+    public Value.MapValue act(HostAccess host, ModuleCall<PreflightArguments> call, Act act) {
         return ModuleCall.nothing();
     }
 
@@ -147,15 +147,15 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<PreflightArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<PreflightArguments> call) {
         return new ResultBuilder()
                 .put("rewrites", rewrites(state, call))
                 .put("left", PreflightChecks.left(state.situation, call.args()))
                 .fields();
     }
 
-    private static Value.Items rewrites(State state, ModuleCall<PreflightArguments> call) {
-        return new Value.Items(
+    private static Value.ListValue rewrites(State state, ModuleCall<PreflightArguments> call) {
+        return new Value.ListValue(
                 PreflightChecks.rewrites(state.situation, call.args()).stream()
                         .<Value>map(Value.Text::new)
                         .toList());
@@ -167,7 +167,7 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
      */
     @Override
     public Optional<Message> message(State state, ModuleCall<PreflightArguments> call) {
-        Value.Items rewrites = rewrites(state, call);
+        Value.ListValue rewrites = rewrites(state, call);
         return rewrites.items().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Message(rewrites, 1));

@@ -93,7 +93,7 @@ record VersionStep(
                         ? "; to return to the "
                                 + to
                                 + " binaries that a downgrade kept on the hosts, run "
-                                + to.playbookBack()
+                                + to.rollbackPlaybook()
                                 + (from.isNextTo(to) ? "" : " from " + to.towards(from))
                         : "";
         return Optional.of(

@@ -40,7 +40,7 @@ record MemberToRestore(
         Map<String, String> state =
                 directory.isEmpty()
                         ? Map.of()
-                        : ScriptFactory.answer(
+                        : ScriptFactory.parseOutput(
                                 host.run(
                                         ScriptFactory.reading(
                                                 ScriptFactory.text(
@@ -67,7 +67,7 @@ record MemberToRestore(
     }
 
     /** The directory in which the restored data is staged before it is renamed into place. */
-    String stagingFolder() {
+    String stagingDirectory() {
         return dataDir() + "/restoring";
     }
 
@@ -107,7 +107,7 @@ record MemberToRestore(
     /**
      * Whether {@code force-new-cluster} is set, so that every start forms a single-member cluster.
      */
-    boolean leavesOthers() {
+    boolean forcesNewCluster() {
         return member.option("force-new-cluster")
                 .filter(on -> !on.matches("(?i)(0|f|false|n|no|off)?"))
                 .isPresent();
@@ -221,7 +221,7 @@ record MemberToRestore(
     }
 
     /** Returns why no snapshot can be restored on this host. */
-    Optional<ClusterProblem> hindrance() {
+    Optional<ClusterProblem> blocker() {
         if (member.isPod()) {
             return problem(
                     "its etcd is a static pod, and the restore tool is inside the image",
@@ -256,9 +256,9 @@ record MemberToRestore(
     }
 
     /** Returns why this snapshot cannot be restored on this host. */
-    Optional<ClusterProblem> hindrance(SnapshotSummary snapshot) {
+    Optional<ClusterProblem> blocker(SnapshotSummary snapshot) {
         long bytes = snapshot.content().size();
-        Optional<ClusterProblem> found = hindrance();
+        Optional<ClusterProblem> found = blocker();
         if (found.isPresent()) {
             return found;
         }

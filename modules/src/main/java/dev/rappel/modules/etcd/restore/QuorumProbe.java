@@ -34,19 +34,19 @@ record QuorumProbe(String host, Finding finding, String detail) {
     }
 
     /** The help text for overriding the refusal. */
-    static final String ALL_THE_SAME =
+    static final String OVERRIDE_HELP =
             "to replace its data anyway: -e etcd_restore_while_serving=true";
 
     /**
      * Long enough not to mistake a slow cluster for a lost one. Without a quorum, etcd itself times
      * out after 5 s plus two election timeouts (server/config/config.go, ReqTimeout).
      */
-    static final Duration CERTAIN = Duration.ofSeconds(15);
+    static final Duration FULL_TIMEOUT = Duration.ofSeconds(15);
 
     /**
      * For the recheck just before a member is stopped, after all were probed with the full timeout.
      */
-    static final Duration BRIEF = Duration.ofSeconds(3);
+    static final Duration RECHECK_TIMEOUT = Duration.ofSeconds(3);
 
     /** A member in a crash loop shows these for a moment, between two starts. */
     private static final Set<MemberReason> TRANSIENT =
@@ -69,13 +69,13 @@ record QuorumProbe(String host, Finding finding, String detail) {
         if (access.endpoint().isPresent()
                 && failure.filter(f -> !(f.reason() instanceof EtcdError)).isPresent()) {
             // etcd itself did not answer, so the given address may be wrong.
-            QuorumProbe own = at(host, access.atItsOwn(), timeout);
+            QuorumProbe own = at(host, access.withoutEndpoint(), timeout);
             // If only the given address is usable, wait long enough for etcd's own error.
             boolean waitLonger =
                     own.finding == Finding.UNKNOWN
                             && failure.get().is(RpcReason.TIMEOUT)
-                            && timeout.compareTo(CERTAIN) < 0;
-            return waitLonger ? at(host, access, CERTAIN) : own;
+                            && timeout.compareTo(FULL_TIMEOUT) < 0;
+            return waitLonger ? at(host, access, FULL_TIMEOUT) : own;
         }
         for (int attempt = 1;
                 attempt < MAX_ATTEMPTS

@@ -25,7 +25,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
     Act prepare() {
-        String directory = member.stagingFolder();
+        String directory = member.stagingDirectory();
         String file = directory + "/snapshot.db";
         List<String> arguments = new ArrayList<>(List.of(member.dataDir()));
         arguments.addAll(List.of(member.tool(), "snapshot", "restore", file));
@@ -48,7 +48,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
         return new Act(
                         Act.Kind.INTERRUPT,
                         member.unit(),
-                        "stop" + DependentUnits.words(member.dependents()),
+                        "stop" + DependentUnits.describe(member.dependents()),
                         Optional.empty(),
                         true,
                         List.of(service("stop")))

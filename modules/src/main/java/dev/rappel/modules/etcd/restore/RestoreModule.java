@@ -119,7 +119,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                         List.of(host),
                         args.access(),
                         listed -> names.contains(listed.name()),
-                        QuorumProbe.BRIEF)
+                        QuorumProbe.RECHECK_TIMEOUT)
                 .stream()
                 .filter(probe -> probe.finding() == ExcludedMemberProbe.Finding.SERVES)
                 .flatMap(probe -> probe.problem(own).stream())
@@ -129,7 +129,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     @Override
     public State predict(State observed, ModuleCall<RestoreArguments> call, List<Act> earlier) {
         MemberToRestore member = observed.member;
-        return earlier.stream().anyMatch(act -> act.subject().equals(member.stagingFolder()))
+        return earlier.stream().anyMatch(act -> act.subject().equals(member.stagingDirectory()))
                 ? observed.with(member.prepared(call.args().token()))
                 : observed;
     }
@@ -137,7 +137,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     @Override
     public Change<State> diff(State state, ModuleCall<RestoreArguments> call) {
         MemberToRestore member = state.member;
-        Optional<ClusterProblem> hindrance = member.hindrance();
+        Optional<ClusterProblem> hindrance = member.blocker();
         if (hindrance.isPresent()) {
             return new Change.Blocked<>(hindrance.get().seen(), hindrance.get().help());
         }
@@ -172,7 +172,7 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
             throws Failure, InterruptedException {
         boolean isDataAct = act.subject().startsWith("/");
         Map<String, String> variables = isDataAct ? variables(host, call) : Map.of();
@@ -215,14 +215,14 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         if (call.args().whileServing()) {
             return GuardVerdict.UNCONDITIONAL;
         }
-        QuorumProbe probe = QuorumProbe.at(host, call.args().access(), QuorumProbe.BRIEF);
+        QuorumProbe probe = QuorumProbe.at(host, call.args().access(), QuorumProbe.RECHECK_TIMEOUT);
         return probe.allowsStop()
                 ? GuardVerdict.UNCONDITIONAL
                 : new GuardVerdict.Denied(
                         probe.serves()
                                 ? "the cluster is serving again"
                                 : QuorumProbe.explain(List.of(probe)),
-                        QuorumProbe.ALL_THE_SAME,
+                        QuorumProbe.OVERRIDE_HELP,
                         ModuleCall.nothing());
     }
 
@@ -231,14 +231,14 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
         MemberToRestore member = before.member;
         return call.args().stage()
                 ? new Undo.Steps(
-                        List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingFolder())))
+                        List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingDirectory())))
                 : new Undo.Impossible(
                         "all members must return to the old data together; it is kept in "
                                 + member.dataDir());
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<RestoreArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<RestoreArguments> call) {
         return new ResultBuilder().put("kept", state.member.kept().orElse("")).fields();
     }
 

@@ -76,11 +76,11 @@ public final class RestorePreflightModule
                                     "token", ValueType.Simple.TEXT, "The new cluster's token."),
                             new DeclaredOutput(
                                     "bump_revision",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "How far the revision is bumped; 0 if a host's restore tool does not support it."),
                             new DeclaredOutput(
                                     "revision",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The newest revision in the snapshot."));
 
     private final MemberDiscovery discovery;
@@ -121,7 +121,7 @@ public final class RestorePreflightModule
         List<QuorumProbe> quorum =
                 Parallel.all(
                         host.partitionHosts(),
-                        h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.CERTAIN));
+                        h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.FULL_TIMEOUT));
         RestoredCluster cluster =
                 RestoredCluster.of(
                         snapshot,
@@ -143,7 +143,7 @@ public final class RestorePreflightModule
                         listed ->
                                 ExcludedMember.isIncluded(
                                         listed, members, cluster.initialCluster()),
-                        QuorumProbe.CERTAIN));
+                        QuorumProbe.FULL_TIMEOUT));
     }
 
     @Override
@@ -176,19 +176,19 @@ public final class RestorePreflightModule
                                             .filter(QuorumProbe::serves)
                                             .map(QuorumProbe::host)
                                             .collect(Collectors.joining(", "))),
-                    QuorumProbe.ALL_THE_SAME);
+                    QuorumProbe.OVERRIDE_HELP);
         }
         List<QuorumProbe> inconclusive = QuorumProbe.inconclusive(state.quorum);
         if (!inconclusive.isEmpty() && !call.args().whileServing()) {
             return new Change.Blocked<>(
                     QuorumProbe.explain(inconclusive),
-                    "see etcd-health.yml; " + QuorumProbe.ALL_THE_SAME);
+                    "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
         }
         return new Change.Some<>(RestoreNotices.of(cluster, state.excluded), state, Set.of());
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<RestorePreflightArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<RestorePreflightArguments> call) {
         return new ResultBuilder()
                 .put("members", state.cluster.initialCluster())
                 .put("token", state.cluster.token().text())

@@ -43,7 +43,7 @@ final class RestoreTool {
         Stream<String> staged =
                 member.staged().entrySet().stream()
                         .filter(release ->
-                                member.barred().isEmpty() && release.getValue().containsKey(name))
+                                member.noexecDirectory().isEmpty() && release.getValue().containsKey(name))
                         .map(Map.Entry::getKey)
                         .filter(version ->
                                 MinorVersion.parse(version).filter(minor::equals).isPresent())

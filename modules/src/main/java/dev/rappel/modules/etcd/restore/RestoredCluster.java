@@ -149,9 +149,9 @@ record RestoredCluster(
 
     List<ClusterProblem> problems() {
         List<ClusterProblem> found = new ArrayList<>();
-        members.forEach(member -> member.hindrance(snapshot).ifPresent(found::add));
+        members.forEach(member -> member.blocker(snapshot).ifPresent(found::add));
         for (MemberToRestore member : members) {
-            if (members.size() > 1 && member.leavesOthers()) {
+            if (members.size() > 1 && member.forcesNewCluster()) {
                 found.add(
                         new ClusterProblem(
                                 member.host(),

@@ -20,7 +20,7 @@ final class AuthProbe {
                     connection.ask(
                             "report whether authentication is enabled",
                             MissingJetcdCalls.AUTH_STATUS,
-                            EtcdClient.CALL,
+                            EtcdClient.CALL_TIMEOUT,
                             Empty.getDefaultInstance());
             return MissingJetcdCalls.isAuthEnabled(answer) ? AuthStatus.ON : AuthStatus.OFF;
         } catch (Failure e) {
@@ -37,10 +37,10 @@ final class AuthProbe {
                         .build();
         try {
             var _ =
-                    connection.askUnsigned(
+                    connection.askAnonymously(
                             "answer a read",
                             KVGrpc::newBlockingStub,
-                            EtcdClient.CALL,
+                            EtcdClient.CALL_TIMEOUT,
                             stub -> stub.range(request));
             return AuthStatus.OFF;
         } catch (Failure e) {

@@ -8,6 +8,6 @@ public enum AuthStatus {
     UNKNOWN;
 
     /** Help for missing or wrong credentials. */
-    public static final String TELL_WHO =
+    public static final String CREDENTIALS_HELP =
             "set etcd_auth_user and etcd_auth_password to a user with the root role, in the inventory or with -e";
 }

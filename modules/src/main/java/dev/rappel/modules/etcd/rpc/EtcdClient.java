@@ -42,12 +42,12 @@ import java.util.function.Function;
  */
 public final class EtcdClient implements AutoCloseable {
     /** The timeout for lightweight calls. */
-    public static final Duration CALL = Duration.ofSeconds(5);
+    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * The timeout for the first call, which includes connecting and can be slow on a busy machine.
      */
-    static final Duration FIRST = CALL.multipliedBy(3);
+    static final Duration FIRST_CALL_TIMEOUT = CALL_TIMEOUT.multipliedBy(3);
 
     /** A single zero byte, which as key and range end selects all keys. */
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[] {0});
@@ -56,7 +56,7 @@ public final class EtcdClient implements AutoCloseable {
     private final RpcFailureExplainer explainer;
     private final GrpcConnection connection;
     private final HttpConnection http;
-    private final boolean lent;
+    private final boolean borrow;
 
     private EtcdClient(
             Endpoint endpoint,
@@ -68,7 +68,7 @@ public final class EtcdClient implements AutoCloseable {
         this.explainer = explainer;
         this.connection = connection;
         this.http = http;
-        this.lent = lent;
+        this.borrow = lent;
     }
 
     /**
@@ -83,9 +83,9 @@ public final class EtcdClient implements AutoCloseable {
         GrpcConnection connection = GrpcConnection.open(host, endpoint, explainer, user);
         HttpConnection http =
                 endpoint.web()
-                        .map(web -> MemberHttpConnections.apart(host, web))
+                        .map(web -> MemberHttpConnections.separate(host, web))
                         .orElseGet(() ->
-                                MemberHttpConnections.beside(
+                                MemberHttpConnections.shared(
                                         connection.bridge(), explainer, endpoint));
         return new EtcdClient(endpoint, explainer, connection, http, false);
     }
@@ -99,15 +99,15 @@ public final class EtcdClient implements AutoCloseable {
             throws InterruptedException {
         Endpoint endpoint =
                 new Endpoint(address, port, address, Optional.empty(), Optional.empty());
-        try (HttpConnection connection = MemberHttpConnections.apart(host, endpoint)) {
-            return connection.status("/version", CALL) != 400;
+        try (HttpConnection connection = MemberHttpConnections.separate(host, endpoint)) {
+            return connection.status("/version", CALL_TIMEOUT) != 400;
         } catch (Failure other) {
             return false;
         }
     }
 
     /** Returns a view whose {@code close()} does nothing. */
-    public EtcdClient lent() {
+    public EtcdClient borrow() {
         return new EtcdClient(endpoint, explainer, connection, http, true);
     }
 
@@ -115,16 +115,16 @@ public final class EtcdClient implements AutoCloseable {
      * Whether the connection is usable now. After a failure, gRPC fails calls during an increasing
      * backoff, even if the member has recovered.
      */
-    public boolean works() {
-        return connection.works();
+    public boolean isReady() {
+        return connection.isReady();
     }
 
     /**
      * Whether the original connection is still open, which implies that the member has not
      * restarted.
      */
-    public boolean stands() {
-        return connection.stands();
+    public boolean isOriginalConnection() {
+        return connection.isOriginalConnection();
     }
 
     /** Returns the auth token; empty if authentication is disabled. */
@@ -137,8 +137,8 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** Resets the reconnect backoff, so that the next call tries to connect immediately. */
-    public void hurry() {
-        connection.hurry();
+    public void resetBackoff() {
+        connection.resetBackoff();
     }
 
     private <A> A callKv(String asked, Duration deadline, Function<KVGrpc.KVBlockingStub, A> work)
@@ -156,11 +156,11 @@ public final class EtcdClient implements AutoCloseable {
 
     private <A> A callLease(String asked, Function<LeaseGrpc.LeaseBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return connection.ask(asked, LeaseGrpc::newBlockingStub, CALL, work);
+        return connection.ask(asked, LeaseGrpc::newBlockingStub, CALL_TIMEOUT, work);
     }
 
     public MemberStatus status() throws Failure, InterruptedException {
-        return status(connection.answered() ? CALL : FIRST);
+        return status(connection.answered() ? CALL_TIMEOUT : FIRST_CALL_TIMEOUT);
     }
 
     public MemberStatus status(Duration deadline) throws Failure, InterruptedException {
@@ -181,7 +181,7 @@ public final class EtcdClient implements AutoCloseable {
      * Returns the cluster version, such as {@code 3.6.0}, or {@code not_decided} on a new cluster.
      */
     public String clusterVersion() throws Failure, InterruptedException {
-        String body = http.get("/version", CALL);
+        String body = http.get("/version", CALL_TIMEOUT);
         return VersionResponseParser.cluster(body)
                 .orElseThrow(() ->
                         Failure.of(
@@ -192,7 +192,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Returns the member's metrics in the Prometheus text format. */
     public String metrics() throws Failure, InterruptedException {
-        return http.get("/metrics", CALL);
+        return http.get("/metrics", CALL_TIMEOUT);
     }
 
     /**
@@ -200,7 +200,7 @@ public final class EtcdClient implements AutoCloseable {
      * view before that.
      */
     public List<ListedMember> members() throws Failure, InterruptedException {
-        return members(CALL);
+        return members(CALL_TIMEOUT);
     }
 
     /** Like {@link #members()}, with a custom timeout. */
@@ -255,7 +255,7 @@ public final class EtcdClient implements AutoCloseable {
     /** Uses the longer timeout, because a membership change waits for the quorum to commit it. */
     private <A> A callCluster(String asked, Function<ClusterGrpc.ClusterBlockingStub, A> work)
             throws Failure, InterruptedException {
-        return connection.ask(asked, ClusterGrpc::newBlockingStub, FIRST, work);
+        return connection.ask(asked, ClusterGrpc::newBlockingStub, FIRST_CALL_TIMEOUT, work);
     }
 
     /** Performs a linearizable read, which requires a quorum, and returns the current revision. */
@@ -269,7 +269,7 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** Performs a serializable (local) read, the only kind that a learner serves. */
-    public RevisionAndTerm ownRead(Duration deadline) throws Failure, InterruptedException {
+    public RevisionAndTerm serializableRead(Duration deadline) throws Failure, InterruptedException {
         return read("answer a read", true, deadline);
     }
 
@@ -293,7 +293,7 @@ public final class EtcdClient implements AutoCloseable {
                         .setRangeEnd(ALL_KEYS)
                         .setCountOnly(true)
                         .build();
-        return callKv("count its keys", CALL.multipliedBy(6), stub -> stub.range(request))
+        return callKv("count its keys", CALL_TIMEOUT.multipliedBy(6), stub -> stub.range(request))
                 .getCount();
     }
 
@@ -322,7 +322,7 @@ public final class EtcdClient implements AutoCloseable {
     public List<MemberAlarm> alarms() throws Failure, InterruptedException {
         AlarmRequest request =
                 AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
-        return callMaintenance("list the alarms", CALL, stub -> stub.alarm(request))
+        return callMaintenance("list the alarms", CALL_TIMEOUT, stub -> stub.alarm(request))
                 .getAlarmsList()
                 .stream()
                 .map(MemberAlarm::of)
@@ -339,7 +339,7 @@ public final class EtcdClient implements AutoCloseable {
                         .build();
         var _ =
                 callMaintenance(
-                        "disarm the alarm " + alarm.kind(), CALL, stub -> stub.alarm(request));
+                        "disarm the alarm " + alarm.kind(), CALL_TIMEOUT, stub -> stub.alarm(request));
     }
 
     /** Whether the revision has been compacted. */
@@ -351,7 +351,7 @@ public final class EtcdClient implements AutoCloseable {
                         .setKeysOnly(true)
                         .build();
         try {
-            var _ = callKv("read the revision " + revision, CALL, stub -> stub.range(request));
+            var _ = callKv("read the revision " + revision, CALL_TIMEOUT, stub -> stub.range(request));
             return false;
         } catch (Failure refused) {
             if (refused.is(EtcdError.COMPACTED)) {
@@ -401,7 +401,7 @@ public final class EtcdClient implements AutoCloseable {
         var _ =
                 callMaintenance(
                         "transfer leadership to " + MemberStatus.hex(to),
-                        CALL.multipliedBy(3),
+                        CALL_TIMEOUT.multipliedBy(3),
                         stub -> stub.moveLeader(request));
     }
 
@@ -435,7 +435,7 @@ public final class EtcdClient implements AutoCloseable {
      */
     public DowngradeStatus pendingDowngrade(String below) throws InterruptedException {
         try {
-            downgrade(DowngradeAction.VALIDATE, below, CALL);
+            downgrade(DowngradeAction.VALIDATE, below, CALL_TIMEOUT);
             return DowngradeStatus.OFF;
         } catch (Failure refused) {
             return DowngradeStatus.of(refused);
@@ -443,7 +443,7 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** Determines whether authentication is enabled, without credentials where possible. */
-    public AuthStatus account() throws InterruptedException {
+    public AuthStatus authStatus() throws InterruptedException {
         return new AuthProbe(connection).answer();
     }
 
@@ -471,7 +471,7 @@ public final class EtcdClient implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!lent) {
+        if (!borrow) {
             http.close();
             connection.close();
         }

@@ -15,16 +15,16 @@ import javax.net.ssl.SSLException;
  * A client's TLS settings.
  *
  * @param trusted the trusted CAs or pinned member certificates
- * @param own the client certificate; empty if members do not require one
+ * @param identity the client certificate; empty if members do not require one
  */
-public record EtcdClientTls(List<X509Certificate> trusted, Optional<Own> own) {
+public record EtcdClientTls(List<X509Certificate> trusted, Optional<Identity> identity) {
     public EtcdClientTls {
         trusted = List.copyOf(trusted);
     }
 
     /** A client certificate chain and its private key. */
-    public record Own(List<X509Certificate> chain, PrivateKey key) {
-        public Own {
+    public record Identity(List<X509Certificate> chain, PrivateKey key) {
+        public Identity {
             chain = List.copyOf(chain);
         }
 
@@ -48,7 +48,7 @@ public record EtcdClientTls(List<X509Certificate> trusted, Optional<Own> own) {
         // encrypting the key
         // for each connection.
         builder.keyStoreType("JKS");
-        own.ifPresent(o -> builder.keyManager(o.key, o.chain.toArray(X509Certificate[]::new)));
+        identity.ifPresent(o -> builder.keyManager(o.key, o.chain.toArray(X509Certificate[]::new)));
         try {
             return builder.build();
         } catch (SSLException e) {

@@ -84,7 +84,7 @@ final class GrpcConnection implements AutoCloseable {
             throws Failure, InterruptedException {
         GrpcLogSilencer.silence();
         NettyBridge.Dial dial =
-                () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.FIRST);
+                () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.FIRST_CALL_TIMEOUT);
         // Build the SSL context before connecting, because the first build is slow.
         Optional<SslContext> tls = Optional.empty();
         if (endpoint.tls().isPresent()) {
@@ -142,7 +142,7 @@ final class GrpcConnection implements AutoCloseable {
                     () -> {
                         if (before == ConnectivityState.READY) {
                             disconnected.set(true);
-                            bridge.leave(GOAWAY_GRACE);
+                            bridge.closeConnectionsAfter(GOAWAY_GRACE);
                         }
                         closeOnGoAway(bare, bridge, disconnected);
                     });
@@ -177,10 +177,10 @@ final class GrpcConnection implements AutoCloseable {
                 AuthenticateRequest.newBuilder().setName(user.user()).setPassword(password).build();
         try {
             return Optional.of(
-                    askUnsigned(
+                    askAnonymously(
                             "authenticate the user " + user.user(),
                             AuthGrpc::newBlockingStub,
-                            EtcdClient.CALL,
+                            EtcdClient.CALL_TIMEOUT,
                             stub ->
                                     new Value.Secret(
                                             new Value.Text(
@@ -189,7 +189,7 @@ final class GrpcConnection implements AutoCloseable {
             if (e.is(EtcdError.AUTH_NOT_ENABLED)) {
                 return Optional.empty();
             }
-            throw e.is(EtcdError.AUTH_FAILED) ? e.help(AuthStatus.TELL_WHO) : e;
+            throw e.is(EtcdError.AUTH_FAILED) ? e.help(AuthStatus.CREDENTIALS_HELP) : e;
         }
     }
 
@@ -197,13 +197,13 @@ final class GrpcConnection implements AutoCloseable {
      * Whether the connection is usable now. After a failure, gRPC fails calls during an increasing
      * backoff, even if the member has recovered.
      */
-    boolean works() {
+    boolean isReady() {
         ConnectivityState state = bare.getState(false);
         return state != ConnectivityState.TRANSIENT_FAILURE && state != ConnectivityState.SHUTDOWN;
     }
 
     /** Whether the original connection is still open. */
-    boolean stands() {
+    boolean isOriginalConnection() {
         return bare.getState(false) == ConnectivityState.READY && !disconnected.get();
     }
 
@@ -213,7 +213,7 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /** Resets the reconnect backoff, so that the next call tries to connect immediately. */
-    void hurry() {
+    void resetBackoff() {
         bare.resetConnectBackoff();
     }
 
@@ -237,7 +237,7 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /** Like {@code ask}, but without the auth token. */
-    <S extends AbstractStub<S>, A> A askUnsigned(
+    <S extends AbstractStub<S>, A> A askAnonymously(
             String action, Function<Channel, S> stub, Duration deadline, Function<S, A> work)
             throws Failure, InterruptedException {
         return call(action, () -> work.apply(withDeadline(stub.apply(bare), deadline)));
@@ -271,7 +271,7 @@ final class GrpcConnection implements AutoCloseable {
             if (Thread.interrupted()) {
                 throw new InterruptedException(action);
             }
-            throw explainer.of(action, e, bridge.trouble());
+            throw explainer.of(action, e, bridge.lastConnectError());
         } finally {
             long ms = (System.nanoTime() - began) / 1_000_000;
             LOG.debug("{}: {} ms: {}", explainer.member(), ms, action);
@@ -291,9 +291,9 @@ final class GrpcConnection implements AutoCloseable {
 
     private <A> A retryUnsent(String action, Supplier<A> work)
             throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(EtcdClient.CALL);
+        Countdown countdown = new Countdown(EtcdClient.CALL_TIMEOUT);
         while (true) {
-            hurry();
+            resetBackoff();
             // Until it reconnects, the channel keeps reporting the previous connection's error.
             Thread.sleep(RETRY_DELAY);
             try {
@@ -303,7 +303,7 @@ final class GrpcConnection implements AutoCloseable {
                     throw new InterruptedException(action);
                 }
                 if (!isUnsent(e) || countdown.isOver()) {
-                    throw explainer.of(action, e, bridge.trouble());
+                    throw explainer.of(action, e, bridge.lastConnectError());
                 }
             }
         }

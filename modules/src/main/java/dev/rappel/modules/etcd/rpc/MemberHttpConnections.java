@@ -11,17 +11,17 @@ final class MemberHttpConnections {
     private MemberHttpConnections() {}
 
     /** Creates a connection that shares the bridge of the member's gRPC connection. */
-    static HttpConnection beside(
+    static HttpConnection shared(
             NettyBridge bridge, RpcFailureExplainer explainer, Endpoint endpoint) {
         return new HttpConnection(bridge, server(endpoint), failures(explainer), () -> {});
     }
 
     /** Creates a connection to a separate HTTP address. It is opened on the first request. */
-    static HttpConnection apart(HostAccess host, Endpoint endpoint) {
+    static HttpConnection separate(HostAccess host, Endpoint endpoint) {
         NettyBridge bridge =
                 new NettyBridge(
                         Optional.empty(),
-                        () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.CALL));
+                        () -> host.connect(endpoint.address(), endpoint.port(), EtcdClient.CALL_TIMEOUT));
         return new HttpConnection(
                 bridge,
                 server(endpoint),

@@ -76,7 +76,7 @@ final class RpcFailureExplainer {
                     case UNAUTHENTICATED, PERMISSION_DENIED ->
                             Failure.of(Failure.Kind.REFUSED, what)
                                     .why(description)
-                                    .help(AuthStatus.TELL_WHO)
+                                    .help(AuthStatus.CREDENTIALS_HELP)
                                     .cause(thrown);
                     default -> {
                         Failure failure =
@@ -84,7 +84,7 @@ final class RpcFailureExplainer {
                                         .why(description.isEmpty() ? codeName(code) : description)
                                         .cause(thrown);
                         yield reason.equals(EtcdError.USER_EMPTY)
-                                ? failure.help("authentication is enabled: " + AuthStatus.TELL_WHO)
+                                ? failure.help("authentication is enabled: " + AuthStatus.CREDENTIALS_HELP)
                                 : failure;
                     }
                 };

@@ -49,14 +49,14 @@ final class SnapshotDownload {
         this.connections = MemberAccessByHost.of(call, SnapshotArguments::access);
     }
 
-    Value.Fields run() throws Failure, InterruptedException {
+    Value.MapValue run() throws Failure, InterruptedException {
         Path directory = args.folder().toAbsolutePath().normalize();
         ClusterState cluster = ClusterQuery.at(host, connections);
         DataComparison.compare(host, connections, cluster, args.hashTimeout());
-        HostAccess voter = cluster.speaker(host);
+        HostAccess voter = cluster.voterHost(host);
         try (EtcdClient rpc = MemberConnector.open(voter, connections)) {
             // The snapshot contains every write that completed before this read.
-            long revision = rpc.linearizableRead(EtcdClient.CALL);
+            long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
             MemberStatus status = rpc.status();
             String clusterVersion = rpc.clusterVersion();
             Files.createDirectories(directory);

@@ -30,7 +30,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
      * @param noPlace why it cannot be saved in the directory; checked only before it is taken
      */
     public record State(
-            Optional<Value.Fields> taken, Optional<String> trouble, Optional<String> noPlace) {}
+            Optional<Value.MapValue> taken, Optional<String> trouble, Optional<String> noPlace) {}
 
     public static final ModuleSpec<SnapshotArguments> SPEC =
             ModuleSpec.of(
@@ -61,10 +61,10 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
                                     ValueType.Simple.TEXT,
                                     "The SHA-256 of the database in the file."),
                             new DeclaredOutput(
-                                    "size", ValueType.Simple.WHOLE, "The file size in bytes."),
+                                    "size", ValueType.Simple.INT, "The file size in bytes."),
                             new DeclaredOutput(
                                     "revision",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The snapshot contains all writes up to this revision."));
 
     @Override
@@ -74,12 +74,12 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<SnapshotArguments> call) {
-        Optional<Value.Fields> taken =
+        Optional<Value.MapValue> taken =
                 call.done().filter(d -> d.fields().get("path") instanceof Value.Text);
         if (taken.isEmpty()) {
             return new ObservationMethod.Direct<>(host -> {
                 Optional<String> noPlace =
-                        SnapshotFolderCheck.trouble(call.args().folder(), size(host, call));
+                        SnapshotDirectoryCheck.problem(call.args().folder(), size(host, call));
                 return new State(Optional.empty(), Optional.empty(), noPlace);
             });
         }
@@ -110,7 +110,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
         }
     }
 
-    private static String text(Value.Fields fields, String name) {
+    private static String text(Value.MapValue fields, String name) {
         return fields.fields().get(name) instanceof Value.Text(String text) ? text : "";
     }
 
@@ -148,7 +148,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<SnapshotArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<SnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
         return new SnapshotDownload(host, call).run();
     }
@@ -159,7 +159,7 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<SnapshotArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<SnapshotArguments> call) {
         return state.taken.orElseGet(() ->
                 new ResultBuilder()
                         .put("path", "")

@@ -50,7 +50,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                             """)
                     .results(
                             new DeclaredOutput(
-                                    "revision", ValueType.Simple.WHOLE, "The latest revision."));
+                                    "revision", ValueType.Simple.INT, "The latest revision."));
 
     @Override
     public ModuleSpec<CompactionArguments> spec() {
@@ -69,7 +69,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
     public ObservationMethod<State> observe(ModuleCall<CompactionArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
-                long revision = rpc.linearizableRead(EtcdClient.CALL);
+                long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
                 long oldest = oldest(revision, call.args());
                 return new State(revision, oldest <= 1 || rpc.isCompacted(oldest - 1));
             }
@@ -97,11 +97,11 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<CompactionArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<CompactionArguments> call, Act act)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
             long before = rpc.status().dbInUse();
-            long oldest = oldest(rpc.linearizableRead(EtcdClient.CALL), call.args());
+            long oldest = oldest(rpc.linearizableRead(EtcdClient.CALL_TIMEOUT), call.args());
             try {
                 rpc.compact(oldest, call.args().timeout());
             } catch (Failure failure) {
@@ -126,7 +126,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<CompactionArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<CompactionArguments> call) {
         return new ResultBuilder().put("revision", state.revision).fields();
     }
 }

@@ -65,11 +65,11 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                     .results(
                             new DeclaredOutput(
                                     "size",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The size of the database file in bytes."),
                             new DeclaredOutput(
                                     "unused",
-                                    ValueType.Simple.WHOLE,
+                                    ValueType.Simple.INT,
                                     "The unused bytes in the database file."));
 
     /**
@@ -176,7 +176,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<DefragArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<DefragArguments> call, Act act)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
         if (LeadershipTransfer.is(act)) {
@@ -214,7 +214,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<DefragArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<DefragArguments> call) {
         return new ResultBuilder().put("size", state.size).put("unused", state.unused).fields();
     }
 

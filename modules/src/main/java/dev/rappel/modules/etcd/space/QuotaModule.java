@@ -73,7 +73,7 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<QuotaArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<QuotaArguments> call) {
         return new ResultBuilder()
                 .put(
                         "voters",

@@ -77,7 +77,7 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
     }
 
     @Override
-    public Value.Fields act(HostAccess host, ModuleCall<SpaceAlarmArguments> call, Act act)
+    public Value.MapValue act(HostAccess host, ModuleCall<SpaceAlarmArguments> call, Act act)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
             for (MemberAlarm alarm : rpc.alarms()) {
@@ -140,7 +140,7 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<SpaceAlarmArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<SpaceAlarmArguments> call) {
         return ModuleCall.nothing();
     }
 }

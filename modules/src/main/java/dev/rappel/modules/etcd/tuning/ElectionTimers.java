@@ -10,7 +10,7 @@ import java.util.List;
  */
 record ElectionTimers(long heartbeat, long election) {
     /** etcd's defaults, which suit any local network. */
-    static final ElectionTimers USUAL = new ElectionTimers(100, 1000);
+    static final ElectionTimers DEFAULTS = new ElectionTimers(100, 1000);
 
     private static final long MAX_ELECTION_TIMEOUT = 50_000;
     private static final int RATIO = 5;
@@ -36,7 +36,7 @@ record ElectionTimers(long heartbeat, long election) {
     boolean suit(double roundTrip) {
         return valid()
                 && heartbeat >= roundTrip / 2
-                && heartbeat <= Math.max((double) USUAL.heartbeat, roundTrip * 1.5)
+                && heartbeat <= Math.max((double) DEFAULTS.heartbeat, roundTrip * 1.5)
                 && election >= roundTrip * 10;
     }
 
@@ -54,7 +54,7 @@ record ElectionTimers(long heartbeat, long election) {
      * Describes a round-trip time by its range, so that all measurements that yield the same timers
      * read the same: a run refuses to deviate from its plan.
      */
-    static String words(double roundTrip) {
+    static String describeRoundTrip(double roundTrip) {
         long upperBound = of(roundTrip).heartbeat;
         int at = HEARTBEATS.indexOf(upperBound);
         return at == 0

@@ -63,7 +63,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
     }
 
     private static DeclaredOutput integer(String name, String doc) {
-        return new DeclaredOutput(name, ValueType.Simple.WHOLE, doc + " In milliseconds.");
+        return new DeclaredOutput(name, ValueType.Simple.INT, doc + " In milliseconds.");
     }
 
     public static final ModuleSpec<MeasureArguments> SPEC =
@@ -197,8 +197,8 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
         Optional<MemberConfig> config =
                 member.installed().map(MinorVersion::of).map(member::config);
         return new ElectionTimers(
-                number(config, "heartbeat-interval", ElectionTimers.USUAL.heartbeat()),
-                number(config, "election-timeout", ElectionTimers.USUAL.election()));
+                number(config, "heartbeat-interval", ElectionTimers.DEFAULTS.heartbeat()),
+                number(config, "election-timeout", ElectionTimers.DEFAULTS.election()));
     }
 
     private static long number(Optional<MemberConfig> config, String option, long defaultValue) {
@@ -214,7 +214,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
     }
 
     @Override
-    public Value.Fields result(State state, ModuleCall<MeasureArguments> call) {
+    public Value.MapValue result(State state, ModuleCall<MeasureArguments> call) {
         double roundTrip = state.roundTrip();
         ElectionTimers wanted = call.args().timers(roundTrip, state.timers());
         List<ElectionTimers> passes = wanted.from(state.timers());
@@ -224,7 +224,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                         "why",
                         call.args().heartbeat() > 0
                                 ? "as requested"
-                                : ElectionTimers.words(roundTrip))
+                                : ElectionTimers.describeRoundTrip(roundTrip))
                 .put("round_trip", decimal(roundTrip))
                 .put("fsync", decimal(state.slowest(MemberMetrics::fsync)))
                 .put("commit", decimal(state.slowest(MemberMetrics::commit)))

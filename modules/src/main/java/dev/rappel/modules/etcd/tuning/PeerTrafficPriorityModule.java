@@ -143,7 +143,7 @@ public final class PeerTrafficPriorityModule
     }
 
     @Override
-    public Value.Fields result(
+    public Value.MapValue result(
             PeerTrafficPriorityState state, ModuleCall<PeerTrafficPriorityArguments> call) {
         return ModuleCall.nothing();
     }

@@ -121,7 +121,7 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
     }
 
     @Override
-    public Value.Fields result(PriorityState state, ModuleCall<PriorityArguments> call) {
+    public Value.MapValue result(PriorityState state, ModuleCall<PriorityArguments> call) {
         return ModuleCall.nothing();
     }
 }

@@ -24,7 +24,7 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
 
     static PriorityState parse(ScriptResult reply) throws Failure {
         return new PriorityState(
-                ScriptFactory.answer(reply, "the member's priorities cannot be read"),
+                ScriptFactory.parseOutput(reply, "the member's priorities cannot be read"),
                 reply.out()
                         .lines()
                         .filter(line -> line.startsWith("disk="))

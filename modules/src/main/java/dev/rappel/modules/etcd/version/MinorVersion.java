@@ -39,7 +39,7 @@ public record MinorVersion(long major, long minor) implements Comparable<MinorVe
     }
 
     /** Returns the bundled playbook that rolls a downgraded cluster back to this version. */
-    public String playbookBack() {
+    public String rollbackPlaybook() {
         return equals(NEWEST) ? "etcd-downgrade-cancel.yml" : "etcd-back-to-" + this + ".yml";
     }
 

@@ -25,7 +25,7 @@ final class AvailabilityProberTest {
     /** The time at which a member is asked again, in milliseconds. */
     private static long turn(long now, long pause, long part) {
         Duration wait =
-                AvailabilityProber.untilTurn(
+                AvailabilityProber.untilNextProbe(
                         Duration.ofMillis(now),
                         Duration.ofMillis(pause),
                         Duration.ofMillis(part),

@@ -160,7 +160,7 @@ final class RenewalPlanTest {
         Path whole = folder.resolve("a/pki/peer.pem");
         Files.createDirectories(whole.getParent());
         Files.writeString(whole, a.certificate());
-        assertThat(member("a", a).given("peer-cert-file").orElseThrow().name())
+        assertThat(member("a", a).newFiles("peer-cert-file").orElseThrow().name())
                 .isEqualTo(whole.toString());
     }
 
@@ -168,7 +168,7 @@ final class RenewalPlanTest {
     void a_link_has_the_name_that_the_option_says() throws Exception {
         Path own = Files.createDirectories(folder.resolve("a"));
         Files.writeString(own.resolve("current.pem"), a.certificate());
-        assertThat(member("a", a).given()).containsOnlyKeys("peer-cert-file");
+        assertThat(member("a", a).newFiles()).containsOnlyKeys("peer-cert-file");
     }
 
     @Test
@@ -203,7 +203,7 @@ final class RenewalPlanTest {
     @Test
     void an_expired_ca_counts_until_the_member_has_restarted() throws Exception {
         trusted = next.certificate();
-        MemberTlsFiles replaced = member("a", good(next, "a")).now();
+        MemberTlsFiles replaced = member("a", good(next, "a")).current();
         assertThat(replaced.expiredCaOptions()).isEmpty();
         assertThat(
                         new MemberTlsFiles(

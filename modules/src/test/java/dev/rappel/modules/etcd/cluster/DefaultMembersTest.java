@@ -17,7 +17,7 @@ final class DefaultMembersTest {
         ClusterState state = ignoringEmpty(REAL, single("h2", 2, "http://localhost:2380", 1));
         assertThat(state.silent()).extracting(MemberReport::host).containsExactly("h2");
         assertThat(ClusterHealthCheck.findings(state))
-                .isEqualTo(ClusterHealthCheck.strangers(state));
+                .isEqualTo(ClusterHealthCheck.nonMemberHosts(state));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.UnitHere;
-import dev.rappel.modules.etcd.cluster.MemberConnector.Place;
+import dev.rappel.modules.etcd.cluster.MemberConnector.Target;
 import dev.rappel.modules.etcd.rpc.Endpoint.Url;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class MemberConnectorTest {
                         "listen-client-urls", "http://127.0.0.1:2379,https://10.0.0.1:2379",
                         "advertise-client-urls", "https://10.0.0.1:2379");
         assertThat(MemberConnector.advertised(told(mixed)))
-                .isEqualTo(new Place(new Url(true, "10.0.0.1", 2379), "10.0.0.1"));
+                .isEqualTo(new Target(new Url(true, "10.0.0.1", 2379), "10.0.0.1"));
     }
 
     @Test
@@ -34,7 +34,7 @@ final class MemberConnectorTest {
                         "listen-client-urls", "https://0.0.0.0:2379",
                         "advertise-client-urls", "https://one.example:2379");
         assertThat(MemberConnector.advertised(told(everywhere)))
-                .isEqualTo(new Place(new Url(true, "127.0.0.1", 2379), "one.example"));
+                .isEqualTo(new Target(new Url(true, "127.0.0.1", 2379), "one.example"));
     }
 
     @Test
@@ -42,7 +42,7 @@ final class MemberConnectorTest {
         assertThat(MemberConnector.web(told(Map.of()), "one")).isEmpty();
         Map<String, String> apart = Map.of("listen-client-http-urls", "http://0.0.0.0:8080");
         assertThat(MemberConnector.web(told(apart), "one"))
-                .contains(new Place(new Url(false, "127.0.0.1", 8080), "one"));
+                .contains(new Target(new Url(false, "127.0.0.1", 8080), "one"));
     }
 
     @Test
@@ -52,7 +52,7 @@ final class MemberConnectorTest {
                         "listen-client-urls", "http://[::1]:2379,http://[2001:db8::1]:4001",
                         "advertise-client-urls", "http://etcd_1.example/");
         assertThat(MemberConnector.advertised(told(underscore)))
-                .isEqualTo(new Place(new Url(false, "::1", 2379), "etcd_1.example"));
+                .isEqualTo(new Target(new Url(false, "::1", 2379), "etcd_1.example"));
     }
 
     @Test
@@ -130,7 +130,7 @@ final class MemberConnectorTest {
                         "advertise-client-urls", "https://one.example:4001",
                         "listen-peer-urls", "https://10.0.0.1:2380");
         assertThat(MemberConnector.advertised(new RunningMemberOptions("1", moved, "/", open)))
-                .isEqualTo(new Place(new Url(false, "10.0.0.1", 2379), "one.example"));
+                .isEqualTo(new Target(new Url(false, "10.0.0.1", 2379), "one.example"));
 
         List<ListeningSocket> everywhere = List.of(ListeningSocket.parse("0".repeat(32) + ":094B"));
         assertThat(

@@ -44,10 +44,10 @@ final class QuorumGuardTest {
     @Test
     void no_rollback_on_a_member_whose_vote_is_needed() {
         ClusterState lone = without(without(cluster(3, 3), "h1"), "h2");
-        assertThat(QuorumGuard.judgeBack(lone, "h1")).isInstanceOf(GuardVerdict.Denied.class);
-        assertThat(QuorumGuard.judgeBack(without(lone, "h3"), "h1"))
+        assertThat(QuorumGuard.judgeRollback(lone, "h1")).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(QuorumGuard.judgeRollback(without(lone, "h3"), "h1"))
                 .isInstanceOf(GuardVerdict.Allowed.class);
-        assertThat(QuorumGuard.judgeBack(without(cluster(3, 3), "h1"), "h1"))
+        assertThat(QuorumGuard.judgeRollback(without(cluster(3, 3), "h1"), "h1"))
                 .isInstanceOf(GuardVerdict.Allowed.class);
     }
 
@@ -57,20 +57,20 @@ final class QuorumGuardTest {
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.why()).isEqualTo("h1 is the leader"));
-        assertThat(QuorumGuard.isToHandOver(cluster(3, 1), "h1")).isTrue();
+        assertThat(QuorumGuard.needsLeadershipTransfer(cluster(3, 1), "h1")).isTrue();
     }
 
     @Test
     void no_leadership_transfer_without_a_quorum_of_other_voters() {
-        assertThat(QuorumGuard.isToHandOver(without(cluster(3, 1), "h3"), "h1")).isFalse();
-        assertThat(QuorumGuard.isToHandOver(cluster(2, 1), "h1")).isFalse();
-        assertThat(QuorumGuard.isToHandOver(cluster(1, 1), "h1")).isFalse();
-        assertThat(QuorumGuard.isToHandOver(cluster(3, 1), "h2")).isFalse();
+        assertThat(QuorumGuard.needsLeadershipTransfer(without(cluster(3, 1), "h3"), "h1")).isFalse();
+        assertThat(QuorumGuard.needsLeadershipTransfer(cluster(2, 1), "h1")).isFalse();
+        assertThat(QuorumGuard.needsLeadershipTransfer(cluster(1, 1), "h1")).isFalse();
+        assertThat(QuorumGuard.needsLeadershipTransfer(cluster(3, 1), "h2")).isFalse();
     }
 
     @Test
     void distinguishes_a_rebootstrapped_member_from_a_foreign_one() {
-        List<MemberReport> seen = new ArrayList<>(cluster(3, 1).seen());
+        List<MemberReport> seen = new ArrayList<>(cluster(3, 1).reports());
         MemberReport.Answered third = (MemberReport.Answered) seen.removeLast();
         seen.add(
                 new MemberReport.Answered(
@@ -90,7 +90,7 @@ final class QuorumGuardTest {
     /** A member of another cluster is in no list, and is no learner for that. */
     @Test
     void among_members_of_another_cluster_none_is_stopped() {
-        List<MemberReport> both = new ArrayList<>(cluster(3, 1).seen());
+        List<MemberReport> both = new ArrayList<>(cluster(3, 1).reports());
         MemberReport.Answered third = (MemberReport.Answered) both.removeLast();
         MemberStatus own = third.status();
         both.add(
@@ -134,7 +134,7 @@ final class QuorumGuardTest {
     @Test
     void of_five_none_is_stopped_while_one_cannot_answer_a_read() {
         ClusterState five = cluster(5, 1);
-        List<MemberReport> seen = new ArrayList<>(five.seen());
+        List<MemberReport> seen = new ArrayList<>(five.reports());
         seen.set(
                 4,
                 unread(
@@ -164,7 +164,7 @@ final class QuorumGuardTest {
         listed.set(2, new ListedMember(3, "h3", List.of(), List.of(), true));
         ClusterState state =
                 new ClusterState(
-                        three.seen().stream()
+                        three.reports().stream()
                                 .<MemberReport>map(s -> withList((MemberReport.Answered) s, listed))
                                 .toList(),
                         Map.of());
@@ -201,7 +201,7 @@ final class QuorumGuardTest {
 
     private static ClusterState refused(MemberReason reason) {
         return new ClusterState(
-                cluster(3, 1).seen().stream()
+                cluster(3, 1).reports().stream()
                         .map(s -> unread((MemberReport.Answered) s, reason, "the read failed"))
                         .toList(),
                 Map.of());
@@ -209,7 +209,7 @@ final class QuorumGuardTest {
 
     @Test
     void a_learner_alone_is_no_cluster() {
-        MemberReport.Answered first = (MemberReport.Answered) cluster(3, 1).seen().getFirst();
+        MemberReport.Answered first = (MemberReport.Answered) cluster(3, 1).reports().getFirst();
         MemberStatus s = first.status();
         MemberStatus learner = Otherwise.status(s, s.leader() + 1, true);
         ClusterState state =
@@ -237,7 +237,7 @@ final class QuorumGuardTest {
                 .isInstanceOfSatisfying(
                         GuardVerdict.Denied.class,
                         denied -> assertThat(denied.why()).isEqualTo("h3: alarm CORRUPT"));
-        assertThat(QuorumGuard.judgeBack(state, "h2")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(QuorumGuard.judgeRollback(state, "h2")).isInstanceOf(GuardVerdict.Allowed.class);
     }
 
     @Test
@@ -280,14 +280,14 @@ final class QuorumGuardTest {
     private static ClusterState lowering() {
         MemberStatus.Downgrade downgrade = new MemberStatus.Downgrade(true, "3.6.0");
         return new ClusterState(
-                cluster(3, 1).seen().stream()
+                cluster(3, 1).reports().stream()
                         .map(s -> enabled((MemberReport.Answered) s, downgrade))
                         .toList(),
                 Map.of());
     }
 
     private static String helpForStranger(ClusterState state) {
-        List<MemberReport> seen = new ArrayList<>(state.seen());
+        List<MemberReport> seen = new ArrayList<>(state.reports());
         seen.add(new MemberReport.Silent("h4", MemberReason.CONNECTION_REFUSED, "no answer", ""));
         return ClusterProblem.help(ClusterHealthCheck.findings(new ClusterState(seen, Map.of())));
     }
@@ -299,7 +299,7 @@ final class QuorumGuardTest {
                 a.clusterVersion(),
                 a.members(),
                 a.alarms(),
-                a.readTrouble());
+                a.readFailure());
     }
 
     static ClusterState cluster(int members, long leader) {
@@ -342,7 +342,7 @@ final class QuorumGuardTest {
     private static MemberReport.Answered withList(
             MemberReport.Answered a, List<ListedMember> listed) {
         return new MemberReport.Answered(
-                a.host(), a.status(), a.clusterVersion(), listed, a.alarms(), a.readTrouble());
+                a.host(), a.status(), a.clusterVersion(), listed, a.alarms(), a.readFailure());
     }
 
     private static MemberReport unread(MemberReport.Answered a, MemberReason reason, String why) {
@@ -357,7 +357,7 @@ final class QuorumGuardTest {
 
     private static ClusterState without(ClusterState state, String host) {
         return new ClusterState(
-                state.seen().stream()
+                state.reports().stream()
                         .map(s ->
                                 s.host().equals(host)
                                         ? new MemberReport.Silent(

@@ -444,7 +444,7 @@ final class ConfigTranslatorTest {
 
     @Test
     void a_file_with_a_mistake_is_refused_with_its_line() {
-        assertThat(ofFile(V36, "name: m1\nmetrics: basic\nname: m2\n").trouble())
+        assertThat(ofFile(V36, "name: m1\nmetrics: basic\nname: m2\n").parseError())
                 .contains("/c.yml: line 3: `name` stands twice in one mapping");
     }
 
@@ -549,7 +549,7 @@ final class ConfigTranslatorTest {
         String before = "peer-transport-security: ";
         String text = before + "{a: 1, \"b\": '2', c: 3 }";
         return ofFile(V36, text).settings().stream()
-                .map(ConfigSetting::place)
+                .map(ConfigSetting::location)
                 .filter(p ->
                         p instanceof SettingLocation.FileKey file && file.key().endsWith("." + key))
                 .map(p -> TextEdit.apply(text, ((SettingLocation.FileKey) p).rewrite(instead)))
@@ -900,7 +900,7 @@ final class ConfigTranslatorTest {
     void a_rollback_leaves_alone_what_the_downgrade_did() {
         KnownOptions old = KnownOptions.of(V36);
         for (String flag : old.flags().keySet()) {
-            for (String value : List.of(old.flags().get(flag).byDefault(), "true", "7")) {
+            for (String value : List.of(old.flags().get(flag).defaultValue(), "true", "7")) {
                 String unit =
                         lines(
                                 "[Service]",

@@ -25,7 +25,7 @@ final class FileValueCheckTest {
                         Map.of("/y", "data-dir: /d\n" + line.replace("|", "\n  ") + "\n"),
                         Optional.empty(),
                         Map.of());
-        return FileValueCheck.mistake(MemberConfig.of(files, MINOR), MINOR);
+        return FileValueCheck.firstError(MemberConfig.of(files, MINOR), MINOR);
     }
 
     @ParameterizedTest

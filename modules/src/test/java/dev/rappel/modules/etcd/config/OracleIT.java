@@ -71,7 +71,7 @@ final class OracleIT {
     /** Returns the options that the target rejects, with the reason. */
     private static Map<String, String> refused(int from, int to, EtcdVersion version)
             throws Exception {
-        Path etcd = ReleaseStore.ofThisUser().get(version, ReleaseArch.here(), QUIET).etcd();
+        Path etcd = ReleaseStore.ofThisUser().get(version, ReleaseArch.current(), QUIET).etcd();
         Map<String, String> refused = new TreeMap<>();
         MinorVersion before = new MinorVersion(3, from);
         int checked = 0;
@@ -121,8 +121,8 @@ final class OracleIT {
     }
 
     private static String value(KnownOptions.Option option) {
-        if (!option.byDefault().isEmpty() && !option.byDefault().contains("(")) {
-            return option.byDefault();
+        if (!option.defaultValue().isEmpty() && !option.defaultValue().contains("(")) {
+            return option.defaultValue();
         }
         return switch (option.type()) {
             case "bool" -> "true";

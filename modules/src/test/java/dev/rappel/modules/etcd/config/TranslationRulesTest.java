@@ -30,7 +30,7 @@ final class TranslationRulesTest {
     void every_name_that_a_rule_makes_is_known_to_the_target() {
         for (List<MinorVersion> step : STEPS) {
             KnownOptions after = KnownOptions.of(step.getLast());
-            assertThat(TranslationRules.of(step.getFirst(), step.getLast()).made())
+            assertThat(TranslationRules.of(step.getFirst(), step.getLast()).targetNames())
                     .as("made from " + step)
                     .allMatch(after::knowsFlag);
         }

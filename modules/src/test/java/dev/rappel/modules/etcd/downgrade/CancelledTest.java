@@ -60,7 +60,7 @@ final class CancelledTest {
                 new ClusterState(List.of(quiet(1), quiet(2), quiet(3)), Map.of("h1", "etcd"));
         MinorVersion target = new MinorVersion(3, 5);
         assertThat(DowngradeProgress.untilFinished(seen, target)).isEmpty();
-        assertThat(DowngradeProgress.untilFinished(DowngradeStateQuery.told(seen), target))
+        assertThat(DowngradeProgress.untilFinished(DowngradeStateQuery.withDowngradeEnabled(seen), target))
                 .hasSize(3)
                 .allMatch(f -> f.seen().equals("the downgrade is still enabled"));
     }
@@ -97,7 +97,7 @@ final class CancelledTest {
                         Optional.empty(),
                         DowngradeArguments.State.CANCELLED,
                         Duration.ofSeconds(1),
-                        MemberAccess.OF_MEMBERS);
+                        MemberAccess.DEFAULTS);
         return new DowngradeModule()
                 .diff(new ClusterState(List.of(seen), Map.of()), ModuleCall.of(args));
     }

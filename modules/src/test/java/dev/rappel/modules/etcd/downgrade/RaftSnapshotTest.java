@@ -23,7 +23,7 @@ final class RaftSnapshotTest {
                         VersionNumber.parse("3.7").orElseThrow(),
                         Optional.empty(),
                         Duration.ofSeconds(1),
-                        MemberAccess.OF_MEMBERS);
+                        MemberAccess.DEFAULTS);
         List<MemberReport> seen =
                 List.of(
                         CancelledTest.enabled(1, "3.6.14"),

@@ -78,9 +78,9 @@ final class ArrivalAt34Test {
 
     @Test
     void much_data_is_compared_again_where_a_compaction_came_between() {
-        assertThat(DataComparison.isWorthAnother(Duration.ofMinutes(2), 1)).isTrue();
-        assertThat(DataComparison.isWorthAnother(Duration.ofMinutes(2), 3)).isFalse();
-        assertThat(DataComparison.isWorthAnother(Duration.ofSeconds(1), 1)).isFalse();
+        assertThat(DataComparison.shouldRetry(Duration.ofMinutes(2), 1)).isTrue();
+        assertThat(DataComparison.shouldRetry(Duration.ofMinutes(2), 3)).isFalse();
+        assertThat(DataComparison.shouldRetry(Duration.ofSeconds(1), 1)).isFalse();
     }
 
     @Test

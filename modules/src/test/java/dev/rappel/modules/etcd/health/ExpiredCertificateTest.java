@@ -122,7 +122,7 @@ final class ExpiredCertificateTest {
         try (UnitHere host = new UnitHere(folder, environment)) {
             assertThat(
                             CertificateExpiryCheck.expiring(
-                                    host, MemberAccess.OF_MEMBERS, Duration.ofDays(30)))
+                                    host, MemberAccess.DEFAULTS, Duration.ofDays(30)))
                     .satisfiesExactly(
                             own ->
                                     assertThat(own)
@@ -130,7 +130,7 @@ final class ExpiredCertificateTest {
                             authority -> assertThat(authority).contains("ca.pem expires at"));
             assertThat(
                             CertificateExpiryCheck.expiring(
-                                    host, MemberAccess.OF_MEMBERS, Duration.ofHours(1)))
+                                    host, MemberAccess.DEFAULTS, Duration.ofHours(1)))
                     .singleElement()
                     .satisfies(own -> assertThat(own).contains("member.pem"));
         }

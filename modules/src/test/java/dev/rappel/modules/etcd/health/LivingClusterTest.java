@@ -46,8 +46,8 @@ final class LivingClusterTest {
     void data_that_is_older_than_before_has_lost_writes_and_is_not_waited_for() throws Failure {
         DataComparison data = new DataComparison(List.of(), 41, 10_000);
 
-        data.holds(41);
-        assertThatThrownBy(() -> data.holds(42))
+        data.checkNoWritesLost(41);
+        assertThatThrownBy(() -> data.checkNoWritesLost(42))
                 .hasMessage(
                         "writes are lost: the cluster: its data is at revision 41, but was at 42");
     }
@@ -55,7 +55,7 @@ final class LivingClusterTest {
     @Test
     void members_that_are_still_to_agree_who_leads_are_given_a_moment() {
         ClusterState state = Trace34.at(Moment.FINISHED).cluster();
-        List<MemberReport> seen = new ArrayList<>(state.seen());
+        List<MemberReport> seen = new ArrayList<>(state.reports());
         MemberReport.Answered last = (MemberReport.Answered) seen.removeLast();
         seen.add(last.with(Otherwise.status(last.status(), 0, false)));
 
@@ -118,7 +118,7 @@ final class LivingClusterTest {
 
     @Test
     void a_member_that_does_not_answer_is_known_not_to_lead() {
-        Value.Fields facts =
+        Value.MapValue facts =
                 new MemberFactsModule().facts(new MemberFactsModule.State(Optional.empty(), ""));
 
         assertThat(facts.fields())
@@ -130,7 +130,7 @@ final class LivingClusterTest {
     void an_alarm_blocks_only_those_who_do_not_come_to_cure_it() {
         ClusterState state = alarmed("NOSPACE");
         HealthArguments cure =
-                new HealthArguments(Duration.ZERO, false, true, false, MemberAccess.OF_MEMBERS);
+                new HealthArguments(Duration.ZERO, false, true, false, MemberAccess.DEFAULTS);
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
                 .contains("alarm NOSPACE");
@@ -142,7 +142,7 @@ final class LivingClusterTest {
     @Test
     void damaged_data_blocks_everyone_and_its_alarm_is_not_just_disarmed() {
         HealthArguments cure =
-                new HealthArguments(Duration.ZERO, true, true, false, MemberAccess.OF_MEMBERS);
+                new HealthArguments(Duration.ZERO, true, true, false, MemberAccess.DEFAULTS);
 
         assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure))
                 .extracting(ClusterProblem::who)
@@ -153,7 +153,7 @@ final class LivingClusterTest {
 
     private static ClusterState alarmed(String kind) {
         ClusterState quiet = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
-        List<MemberReport> seen = new ArrayList<>(quiet.seen());
+        List<MemberReport> seen = new ArrayList<>(quiet.reports());
         seen.replaceAll(s -> s instanceof MemberReport.Answered a ? alarmed(a, kind) : s);
         return new ClusterState(seen, quiet.units());
     }
@@ -161,11 +161,11 @@ final class LivingClusterTest {
     private static MemberReport alarmed(MemberReport.Answered a, String kind) {
         List<MemberAlarm> alarms = List.of(new MemberAlarm(a.status().id(), kind));
         return new MemberReport.Answered(
-                a.host(), a.status(), a.clusterVersion(), a.members(), alarms, a.readTrouble());
+                a.host(), a.status(), a.clusterVersion(), a.members(), alarms, a.readFailure());
     }
 
     private static HealthArguments health(boolean quorum) {
-        return new HealthArguments(Duration.ZERO, quorum, false, false, MemberAccess.OF_MEMBERS);
+        return new HealthArguments(Duration.ZERO, quorum, false, false, MemberAccess.DEFAULTS);
     }
 
     private static ModuleCall<VerifyArguments> before(long keys) {
@@ -177,6 +177,6 @@ final class LivingClusterTest {
                         Optional.empty(),
                         Duration.ZERO,
                         Duration.ZERO,
-                        MemberAccess.OF_MEMBERS));
+                        MemberAccess.DEFAULTS));
     }
 }

@@ -33,7 +33,7 @@ final class BinaryModuleTest {
                         Optional.empty(),
                         Optional.empty(),
                         "etcd");
-        BinaryModule module = new BinaryModule(ProgramVersionCache.none(), new LocalReleaseCache());
+        BinaryModule module = new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
         BinaryState state = new BinaryState(member, after, Map.of("etcd", ""), kept);
         return module.diff(state, ModuleCall.of(args));
     }

@@ -27,7 +27,7 @@ final class ConfigTranslationModuleTest {
                         VersionNumber.parse(from),
                         VersionNumber.parse(to).orElseThrow(),
                         translate);
-        return new ConfigTranslationModule(ProgramVersionCache.none())
+        return new ConfigTranslationModule(BinaryVersionCache.none())
                 .diff(TestMember.of(lines), ModuleCall.of(args));
     }
 

@@ -112,7 +112,7 @@ final class InstallationLayoutTest {
 
     private final Host host = new Host();
     private final BinaryModule module =
-            new BinaryModule(ProgramVersionCache.none(), new LocalReleaseCache());
+            new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
     @TempDir private Path root;
     private Path bin = Path.of("");
 

@@ -42,7 +42,7 @@ final class Member35IT {
     void up() throws Exception {
         Path binary =
                 ReleaseStore.ofThisUser()
-                        .get(new EtcdVersion(3, 5, 33), ReleaseArch.here(), ProgressListener.SILENT)
+                        .get(new EtcdVersion(3, 5, 33), ReleaseArch.current(), ProgressListener.SILENT)
                         .etcd();
         String clients = "http://127.0.0.1:" + freePort();
         String peers = "http://127.0.0.1:" + freePort();

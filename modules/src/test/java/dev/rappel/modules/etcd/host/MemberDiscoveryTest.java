@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Script;
 import dev.rappel.modules.etcd.UnitHere;
-import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.host.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,7 +155,7 @@ final class MemberDiscoveryTest {
                     "LoadState=loaded",
                     "FragmentPath=" + template,
                     "ExecStart={ argv[]=/bin/etcd --config-file " + folder + "/a.yml ; pid=0 }");
-            assertThat(answer(host).config(MINOR).trouble()).isEmpty();
+            assertThat(answer(host).config(MINOR).parseError()).isEmpty();
             assertThat(dataOf(answer(host))).isEqualTo(folder + "/data");
         }
     }
@@ -251,7 +251,7 @@ final class MemberDiscoveryTest {
             assertThat(member.config(MINOR).value("data-dir")).contains("data");
             assertThat(dataOf(member)).isEqualTo(folder + "/data");
             host.process().destroyForcibly().waitFor();
-            assertThat(answer(host).config(MINOR).trouble())
+            assertThat(answer(host).config(MINOR).parseError())
                     .hasValueSatisfying(why -> assertThat(why).contains("while it is running"));
         }
     }
@@ -288,7 +288,7 @@ final class MemberDiscoveryTest {
         try (UnitHere host = new UnitHere(folder, Map.of())) {
             Files.copy(folder.resolve("bin/etcd"), version.resolve("etcd"));
             host.starts(folder.resolve("etcd"));
-            ProgramVersionCache digests = ProgramVersionCache.none();
+            BinaryVersionCache digests = BinaryVersionCache.none();
             MemberDiscovery discovery = new MemberDiscovery(digests);
             // The program is a shell here, which does not say that it is etcd 3.7.1.
             String key = "stat -L -c \"$(cat /etc/machine-id):%d:%i:%s:%.9Y\" " + version + "/etcd";
@@ -372,7 +372,7 @@ final class MemberDiscoveryTest {
     }
 
     private static String dataOf(DiscoveredMember member) {
-        return member.dataFolder(member.config(MINOR)).map(DataFolder::path).orElse("not found");
+        return member.dataDirectory(member.config(MINOR)).map(DataDirectory::path).orElse("not found");
     }
 
     private DiscoveredMember asked(UnitHere host) throws Exception {
@@ -385,7 +385,7 @@ final class MemberDiscoveryTest {
     }
 
     private static DiscoveredMember answer(UnitHere host) throws Exception {
-        MemberDiscovery discovery = new MemberDiscovery(ProgramVersionCache.none());
+        MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
         return discovery.answer("etcd", host.run(discovery.askNow("etcd")));
     }
 }

@@ -28,7 +28,7 @@ import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
@@ -76,7 +76,7 @@ final class MemberModulesIT {
     private static final String SHOW =
             "systemctl show slow -p ActiveState,NRestarts,TimeoutStartUSec,NeedDaemonReload";
 
-    private final CacheFolder cache = CacheFolder.ofThisUser();
+    private final CacheDirectory cache = CacheDirectory.ofThisUser();
     private DockerCli docker;
     private LabHosts hosts;
     private LabHost machine;
@@ -91,7 +91,7 @@ final class MemberModulesIT {
         LabHosts.down(docker, cache, LAB, QUIET);
         hosts = LabHosts.up(docker, cache, LAB, List.of(HostSpec.standard("n1")), QUIET);
         machine = hosts.targets().getFirst();
-        String config = hosts.folder().sshConfig().toString();
+        String config = hosts.directory().sshConfig().toString();
         links =
                 HostConnections.open(
                         List.of(
@@ -100,8 +100,8 @@ final class MemberModulesIT {
                         KeyPassphraseSource.NONE);
         host = links.to(machine.name(), RunAs.of("root"));
         ReleaseStore store = ReleaseStore.ofThisUser();
-        old = store.get(new EtcdVersion(3, 7, 1), ReleaseArch.here(), QUIET);
-        next = store.get(new EtcdVersion(3, 6, 14), ReleaseArch.here(), QUIET);
+        old = store.get(new EtcdVersion(3, 7, 1), ReleaseArch.current(), QUIET);
+        next = store.get(new EtcdVersion(3, 6, 14), ReleaseArch.current(), QUIET);
     }
 
     @AfterAll
@@ -121,7 +121,7 @@ final class MemberModulesIT {
                         .style(style)
                         .flag("feature-gates", "FastLeaseKeepAlive=true,InitialCorruptCheck=true");
         LabCluster.start(
-                spec, List.of(machine), old, hosts.folder().path().resolve(style.word()), QUIET);
+                spec, List.of(machine), old, hosts.directory().path().resolve(style.word()), QUIET);
         host.run(Script.of("rm -rf /var/lib/rappel", Duration.ofSeconds(9)));
     }
 
@@ -133,29 +133,29 @@ final class MemberModulesIT {
 
         ModuleCall<ConfigTranslationArguments> config = config("3.7", "3.6.14");
         DiscoveredMember before =
-                observe(new ConfigTranslationModule(ProgramVersionCache.none()), config);
-        assertThat(before.isWell()).isTrue();
+                observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        assertThat(before.isRunning()).isTrue();
         assertThat(before.installed().map(VersionNumber::written)).contains("3.7.1");
         MemberConfig read = before.config(new MinorVersion(3, 7));
-        assertThat(read.trouble()).isEmpty();
-        assertThat(before.dataFolder(read)).isPresent();
+        assertThat(read.parseError()).isEmpty();
+        assertThat(before.dataDirectory(read)).isPresent();
         assertThat(
                         VersionChangeCheck.of(
                                 before, new MinorVersion(3, 7), new MinorVersion(3, 6), 2.5))
                 .isEmpty();
 
-        MemberRestartModule starts = new MemberRestartModule(ProgramVersionCache.none());
+        MemberRestartModule starts = new MemberRestartModule(BinaryVersionCache.none());
         ModuleCall<MemberRestartArguments> start = ModuleCall.of(start());
         assertThat(starts.diff(observe(starts, start), start)).isInstanceOf(Change.None.class);
 
         BinaryModule binaries =
-                new BinaryModule(ProgramVersionCache.none(), new LocalReleaseCache());
+                new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
         done(binaries, binary(true));
-        Undo configBack = done(new ConfigTranslationModule(ProgramVersionCache.none()), config);
+        Undo configBack = done(new ConfigTranslationModule(BinaryVersionCache.none()), config);
         done(starts, start);
         DiscoveredMember gone =
-                observe(new ConfigTranslationModule(ProgramVersionCache.none()), config);
-        assertThat(gone.isWell()).isTrue();
+                observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        assertThat(gone.isRunning()).isTrue();
         assertThat(
                         gone.process().orElseThrow().command().toString()
                                 + gone.process().get().environment())
@@ -163,7 +163,7 @@ final class MemberModulesIT {
 
         Undo binaryBack = done(binaries, binary(false));
         RestartNeed stale = observe(starts, start);
-        assertThat(stale.oldProgram()).isTrue();
+        assertThat(stale.oldBinary()).isTrue();
         Change.Some<RestartNeed> change = (Change.Some<RestartNeed>) starts.diff(stale, start);
         Failure failure =
                 catchThrowableOfType(
@@ -178,8 +178,8 @@ final class MemberModulesIT {
         undo(startBack.then());
 
         DiscoveredMember after =
-                observe(new ConfigTranslationModule(ProgramVersionCache.none()), config);
-        assertThat(after.isWell()).isTrue();
+                observe(new ConfigTranslationModule(BinaryVersionCache.none()), config);
+        assertThat(after.isRunning()).isTrue();
         assertThat(after.process().orElseThrow().version().map(VersionNumber::written))
                 .contains("3.7.1");
         assertThat(texts(after)).isEqualTo(texts(before));
@@ -201,7 +201,7 @@ final class MemberModulesIT {
                         """);
         try {
             BinaryModule binaries =
-                    new BinaryModule(ProgramVersionCache.none(), new LocalReleaseCache());
+                    new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache());
             Undo back = done(binaries, binary(false));
             assertThat(outputOf(shown))
                     .isEqualTo("v3.6.14\n/opt/etcd/current/etcd\netcdctl version: 3.6.14\n");
@@ -224,7 +224,7 @@ final class MemberModulesIT {
                 "mkdir -p %1$s && printf '[Service]\\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=9000\\n' > %1$s/quota.conf && systemctl daemon-reload"
                         .formatted(folder));
         try {
-            MemberRestartModule starts = new MemberRestartModule(ProgramVersionCache.none());
+            MemberRestartModule starts = new MemberRestartModule(BinaryVersionCache.none());
             ModuleCall<MemberRestartArguments> start = ModuleCall.of(start());
             var change = (Change.Some<RestartNeed>) starts.diff(observe(starts, start), start);
             assertThatThrownBy(() -> starts.act(host, start, change.acts().getFirst()))
@@ -241,9 +241,9 @@ final class MemberModulesIT {
         boot(style);
         ModuleCall<ConfigTranslationArguments> down = config("3.7", "3.6.14");
         ModuleCall<ConfigTranslationArguments> up = config("3.6", "3.7.1");
-        ConfigTranslationModule configs = new ConfigTranslationModule(ProgramVersionCache.none());
+        ConfigTranslationModule configs = new ConfigTranslationModule(BinaryVersionCache.none());
         DiscoveredMember before = observe(configs, down);
-        done(new BinaryModule(ProgramVersionCache.none(), new LocalReleaseCache()), binary(true));
+        done(new BinaryModule(BinaryVersionCache.none(), new LocalReleaseCache()), binary(true));
         done(configs, down);
         assertThat(texts(observe(configs, up))).isNotEqualTo(texts(before));
         done(configs, up);
@@ -366,7 +366,7 @@ final class MemberModulesIT {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                MemberAccess.OF_MEMBERS);
+                MemberAccess.DEFAULTS);
     }
 
     private ModuleCall<BinaryArguments> binary(boolean stage) throws Exception {

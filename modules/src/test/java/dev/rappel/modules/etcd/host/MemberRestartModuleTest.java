@@ -26,10 +26,10 @@ final class MemberRestartModuleTest {
                             false,
                             Optional.empty(),
                             Optional.empty(),
-                            MemberAccess.OF_MEMBERS));
+                            MemberAccess.DEFAULTS));
 
     private static Change<RestartNeed> change(String activeState, String... more) throws Exception {
-        return new MemberRestartModule(ProgramVersionCache.none())
+        return new MemberRestartModule(BinaryVersionCache.none())
                 .diff(RestartNeed.of(member(activeState, more)), CALL);
     }
 
@@ -281,11 +281,11 @@ final class MemberRestartModuleTest {
 
     private static Optional<HostProblem> afterANewProgram(String... told) throws Exception {
         RestartNeed found = RestartNeed.of(member("active", told));
-        assertThat(found.hindrance()).isPresent();
+        assertThat(found.blocker()).isPresent();
         List<Act> earlier = List.of(Act.quiet(Act.Kind.CHANGE, "/bin/etcd", "another version"));
-        return new MemberRestartModule(ProgramVersionCache.none())
+        return new MemberRestartModule(BinaryVersionCache.none())
                 .predict(found, CALL, earlier)
-                .hindrance();
+                .blocker();
     }
 
     @Test
@@ -306,7 +306,7 @@ final class MemberRestartModuleTest {
                             "active",
                             "program etcd 00 3.7.1 - " + program,
                             TestMember.text("unit", "/u", unit));
-            assertThat(RestartHindrances.refusal(new LocalHost(), member).map(HostProblem::what))
+            assertThat(RestartBlockers.refusal(new LocalHost(), member).map(HostProblem::what))
                     .isEqualTo(
                             flag.contains("cuont")
                                     ? Optional.of(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class MemberStopModuleTest {
     private static final ModuleCall<MemberStopArguments> STOP =
-            ModuleCall.of(new MemberStopArguments(Optional.empty(), MemberAccess.OF_MEMBERS));
+            ModuleCall.of(new MemberStopArguments(Optional.empty(), MemberAccess.DEFAULTS));
     private static final ModuleCall<MemberRestartArguments> START =
             ModuleCall.of(
                     new MemberRestartArguments(
@@ -24,7 +24,7 @@ final class MemberStopModuleTest {
                             false,
                             Optional.empty(),
                             Optional.empty(),
-                            MemberAccess.OF_MEMBERS));
+                            MemberAccess.DEFAULTS));
     private static final Disruption.Unit UNIT = new Disruption.Unit("etcd.service");
     private static final DiscoveredMember RUNNING =
             TestMember.of(
@@ -38,8 +38,8 @@ final class MemberStopModuleTest {
                     "cwd /",
                     "cmdline /bin/etcd");
 
-    private final MemberStopModule stop = new MemberStopModule(ProgramVersionCache.none());
-    private final MemberRestartModule start = new MemberRestartModule(ProgramVersionCache.none());
+    private final MemberStopModule stop = new MemberStopModule(BinaryVersionCache.none());
+    private final MemberRestartModule start = new MemberRestartModule(BinaryVersionCache.none());
 
     private Change<MemberStopModule.State> planStop(DiscoveredMember member, Act... earlier) {
         return stop.diff(

@@ -79,7 +79,7 @@ final class PeerConnectionsTest {
         PeerConnections peers = working(host);
         assertThatCode(() -> peers.verify(host, Duration.ZERO, () -> state(2)))
                 .doesNotThrowAnyException();
-        assertThat(failure(PeerConnections.all(host, MemberAccess.OF_MEMBERS, state(2)), host))
+        assertThat(failure(PeerConnections.all(host, MemberAccess.DEFAULTS, state(2)), host))
                 .startsWith("h2 → h1");
     }
 
@@ -151,7 +151,7 @@ final class PeerConnectionsTest {
         refusing.addAll(List.of(first, second));
         assertThat(isolatedPeers(host)).isEmpty();
         assertThat(isolatedPeers(host("h1", List.of()))).isEmpty();
-        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.OF_MEMBERS, state(3)))
+        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.DEFAULTS, state(3)))
                 .map(ClusterProblem::who)
                 .contains("h1", "h2");
     }
@@ -159,12 +159,12 @@ final class PeerConnectionsTest {
     @Test
     void probes_that_fail_everywhere_prove_nothing() throws Exception {
         refusing.addAll(List.of(first, second, third));
-        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.OF_MEMBERS, state(3)))
+        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.DEFAULTS, state(3)))
                 .isEmpty();
     }
 
     private List<String> isolatedPeers(HostAccess on) throws Exception {
-        return PeerConnections.working(on, MemberAccess.OF_MEMBERS, state(3))
+        return PeerConnections.working(on, MemberAccess.DEFAULTS, state(3))
                 .isolatedPeers(on)
                 .stream()
                 .map(ClusterProblem::seen)
@@ -172,7 +172,7 @@ final class PeerConnectionsTest {
     }
 
     private PeerConnections working(HostAccess on) throws Exception {
-        return PeerConnections.working(on, MemberAccess.OF_MEMBERS, state(2));
+        return PeerConnections.working(on, MemberAccess.DEFAULTS, state(2));
     }
 
     private String failure(PeerConnections peers, HostAccess on) {

@@ -57,7 +57,7 @@ final class RestartGuardTest {
                         false,
                         Optional.of(quorumTimeout),
                         alarms,
-                        MemberAccess.OF_MEMBERS);
+                        MemberAccess.DEFAULTS);
         Iterator<ClusterState> looks = List.of(seen).iterator();
         return RestartGuard.of(args, Optional.empty()).ask(second, looks::next);
     }
@@ -123,7 +123,7 @@ final class RestartGuardTest {
             MemberReport.Answered one,
             MemberStatus status,
             List<MemberAlarm> alarms) {
-        List<MemberReport> seen = new ArrayList<>(state.seen());
+        List<MemberReport> seen = new ArrayList<>(state.reports());
         seen.set(
                 seen.indexOf(one),
                 new MemberReport.Answered(
@@ -132,7 +132,7 @@ final class RestartGuardTest {
                         one.clusterVersion(),
                         one.members(),
                         alarms,
-                        one.readTrouble()));
+                        one.readFailure()));
         return new ClusterState(seen, state.units());
     }
 }

@@ -80,10 +80,10 @@ final class RollbackCompatibilityCheckTest {
 
     @Test
     void a_3_4_that_cannot_clean_data_of_3_5_is_not_started_on_it() {
-        assertThat(RollbackCompatibilityCheck.noWayBack(start("3.4.23", "3.5.36"))).isPresent();
-        assertThat(RollbackCompatibilityCheck.noWayBack(start("3.4.45", "3.5.36"))).isEmpty();
-        assertThat(RollbackCompatibilityCheck.noWayBack(start("3.4.23", "3.4.45"))).isEmpty();
-        assertThat(RollbackCompatibilityCheck.noWayBack(start("3.6.14", "3.7.4"))).isEmpty();
+        assertThat(RollbackCompatibilityCheck.unsupportedRollback(start("3.4.23", "3.5.36"))).isPresent();
+        assertThat(RollbackCompatibilityCheck.unsupportedRollback(start("3.4.45", "3.5.36"))).isEmpty();
+        assertThat(RollbackCompatibilityCheck.unsupportedRollback(start("3.4.23", "3.4.45"))).isEmpty();
+        assertThat(RollbackCompatibilityCheck.unsupportedRollback(start("3.6.14", "3.7.4"))).isEmpty();
     }
 
     private static PlannedMemberStart start(String previous, String next) {

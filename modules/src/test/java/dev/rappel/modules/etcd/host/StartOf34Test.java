@@ -67,7 +67,7 @@ final class StartOf34Test {
     @Test
     void a_member_that_systemd_gave_up_on_is_not_well_and_is_to_be_started() {
         DiscoveredMember first = member(Moment.STARTED_WITHOUT_SWITCH, "h1");
-        assertThat(first.isWell()).isFalse();
+        assertThat(first.isRunning()).isFalse();
         assertThat(RestartNeed.of(first).isFresh()).isFalse();
         assertThat(RestartNeed.of(member(Moment.STARTED_WITHOUT_SWITCH, "h2")).isFresh()).isTrue();
         for (Moment moment : List.of(Moment.FIRST_JUST_STARTED, Moment.LAST_JUST_STARTED)) {

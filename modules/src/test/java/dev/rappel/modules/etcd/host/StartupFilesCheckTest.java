@@ -196,7 +196,7 @@ final class StartupFilesCheckTest {
         Files.writeString(unit, "[Service]\nExecStart=" + folder + "/bin/etcd" + flags + "\n");
         host.reportProgress(
                 "LoadState=loaded", "FragmentPath=" + unit, "ControlGroup=/../../.." + folder);
-        MemberDiscovery discovery = new MemberDiscovery(ProgramVersionCache.none());
+        MemberDiscovery discovery = new MemberDiscovery(BinaryVersionCache.none());
         DiscoveredMember shown = discovery.answer("etcd", host.run(discovery.ask("etcd")));
         DiscoveredMember member =
                 shown.withPrograms(
@@ -210,7 +210,7 @@ final class StartupFilesCheckTest {
                         Map.of());
         return Stream.concat(
                         StartupPlacesCheck.findings(host, member).stream(),
-                        StartupFilesCheck.findings(host, member, _ -> MemberAccess.OF_MEMBERS)
+                        StartupFilesCheck.findings(host, member, _ -> MemberAccess.DEFAULTS)
                                 .stream())
                 .map(HostProblem::what)
                 .toList();

@@ -27,7 +27,7 @@ public final class TestMember {
 
     /** Finds members on hosts, without anything kept from earlier. */
     public static MemberDiscovery discovery() {
-        return new MemberDiscovery(ProgramVersionCache.none());
+        return new MemberDiscovery(BinaryVersionCache.none());
     }
 
     /** The line for the unit's own file. */

@@ -86,10 +86,10 @@ final class UnreadableWalEntriesTest {
 
     @Test
     void only_the_first_patches_of_3_7_end_on_them() {
-        assertThat(UnreadableWalEntries.stops(VersionNumber.parse("3.7.3").orElseThrow())).isTrue();
-        assertThat(UnreadableWalEntries.stops(VersionNumber.parse("3.7.4").orElseThrow()))
+        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.7.3").orElseThrow())).isTrue();
+        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.7.4").orElseThrow()))
                 .isFalse();
-        assertThat(UnreadableWalEntries.stops(VersionNumber.parse("3.6.1").orElseThrow()))
+        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.6.1").orElseThrow()))
                 .isFalse();
     }
 
@@ -154,7 +154,7 @@ final class UnreadableWalEntriesTest {
 
     /** Of a member that runs 3.6. */
     private Optional<HostProblem> hindrance(String installed, String snapshot) throws Exception {
-        return RestartHindrances.unreadableLog(
+        return RestartBlockers.unreadableLog(
                 new LocalHost(),
                 TestMember.of(
                         "program etcd 11 " + installed + " - /bin/etcd",

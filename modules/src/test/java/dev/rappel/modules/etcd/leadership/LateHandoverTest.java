@@ -94,12 +94,12 @@ final class LateHandoverTest {
     @Test
     void a_completed_transfer_succeeds_despite_an_error() throws Exception {
         member.happens = true;
-        assertThat(LeadershipTransfer.goes(host, rpc, HEIR, TERM)).isTrue();
+        assertThat(LeadershipTransfer.tryTransfer(host, rpc, HEIR, TERM)).isTrue();
     }
 
     @Test
     void a_failed_transfer_reports_etcds_error() {
-        assertThatThrownBy(() -> LeadershipTransfer.goes(host, rpc, HEIR, TERM))
+        assertThatThrownBy(() -> LeadershipTransfer.tryTransfer(host, rpc, HEIR, TERM))
                 .hasMessageContaining("transfer leadership to 2")
                 .hasMessageContaining("leader transfer took too long");
     }

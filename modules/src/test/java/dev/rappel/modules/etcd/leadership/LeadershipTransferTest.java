@@ -16,21 +16,21 @@ final class LeadershipTransferTest {
 
     @Test
     void complete_once_the_member_follows_another() {
-        assertThat(LeadershipTransfer.way(leadBy(member.id() + 1), term))
-                .isEqualTo(LeadershipTransfer.Way.GONE);
+        assertThat(LeadershipTransfer.progress(leadBy(member.id() + 1), term))
+                .isEqualTo(LeadershipTransfer.Progress.GONE);
     }
 
     @Test
     void in_progress_until_another_member_leads() {
-        assertThat(LeadershipTransfer.way(leadBy(member.id()), term))
-                .isEqualTo(LeadershipTransfer.Way.GOING);
-        assertThat(LeadershipTransfer.way(leadBy(0), term)).isEqualTo(LeadershipTransfer.Way.GOING);
+        assertThat(LeadershipTransfer.progress(leadBy(member.id()), term))
+                .isEqualTo(LeadershipTransfer.Progress.GOING);
+        assertThat(LeadershipTransfer.progress(leadBy(0), term)).isEqualTo(LeadershipTransfer.Progress.GOING);
     }
 
     @Test
     void returned_if_the_member_leads_in_a_later_term() {
-        assertThat(LeadershipTransfer.way(leadBy(member.id()), term - 1))
-                .isEqualTo(LeadershipTransfer.Way.BACK);
+        assertThat(LeadershipTransfer.progress(leadBy(member.id()), term - 1))
+                .isEqualTo(LeadershipTransfer.Progress.BACK);
     }
 
     private MemberStatus leadBy(long leader) {

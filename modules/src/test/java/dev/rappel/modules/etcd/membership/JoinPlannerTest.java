@@ -55,7 +55,7 @@ final class JoinPlannerTest {
                         Optional.empty(),
                         Duration.ofMinutes(30),
                         deadline,
-                        MemberAccess.OF_MEMBERS)
+                        MemberAccess.DEFAULTS)
                 .start(data, own)
                 .deadline();
     }

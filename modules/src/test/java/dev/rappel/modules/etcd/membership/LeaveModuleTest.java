@@ -54,9 +54,9 @@ final class LeaveModuleTest {
     @Test
     void the_one_that_stays_is_asked_to_remove_the_other() throws Exception {
         ClusterState pair = LostMemberSearchTest.cluster(2, Set.of());
-        assertThat(MembershipChange.speaker(pair, List.of(called("h2"), called("h1"))).name())
+        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"), called("h1"))).name())
                 .isEqualTo("h1");
-        assertThat(MembershipChange.speaker(pair, List.of(called("h2"))).name()).isEqualTo("h2");
+        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"))).name()).isEqualTo("h2");
     }
 
     private static HostAccess called(String name) {

@@ -50,7 +50,7 @@ final class LostMemberSearchTest {
     /** Its disk may be why it is to be replaced: it still has a vote, and leaves last. */
     @Test
     void one_that_is_slow_is_not_lost() throws Failure {
-        List<MemberReport> seen = new ArrayList<>(cluster(3, Set.of()).seen());
+        List<MemberReport> seen = new ArrayList<>(cluster(3, Set.of()).reports());
         MemberReport.Answered slow = (MemberReport.Answered) seen.removeLast();
         seen.add(
                 new MemberReport.Answered(
@@ -163,7 +163,7 @@ final class LostMemberSearchTest {
                 Optional.of(name),
                 Duration.ofSeconds(15),
                 Optional.empty(),
-                MemberAccess.OF_MEMBERS);
+                MemberAccess.DEFAULTS);
     }
 
     /** Members {@code m1}, {@code m2}, … on the hosts {@code h1}, {@code h2}, …; 1 leads. */

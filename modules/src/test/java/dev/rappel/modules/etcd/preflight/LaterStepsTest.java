@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class LaterStepsTest {
-    private static LocalReleaseFolder.Archive release(String version, String architecture) {
-        return new LocalReleaseFolder.Archive(
+    private static LocalReleaseDirectory.Archive release(String version, String architecture) {
+        return new LocalReleaseDirectory.Archive(
                 Path.of("etcd-v" + version),
                 VersionNumber.parse(version).orElseThrow(),
                 architecture);

@@ -26,7 +26,7 @@ final class NextVersionModuleTest {
                                 version(target),
                                 Path.of("releases"),
                                 false,
-                                MemberAccess.OF_MEMBERS))
+                                MemberAccess.DEFAULTS))
                 .map(MinorVersion::toString);
     }
 

@@ -9,7 +9,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.DiscoveredMember;
-import dev.rappel.modules.etcd.host.PackagedProgram;
+import dev.rappel.modules.etcd.host.PackagedBinary;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class PreflightChecksTest {
-    private List<PackagedProgram> packaged = List.of();
+    private List<PackagedBinary> packaged = List.of();
     private List<String> others = List.of();
     private Optional<String> fixed = Optional.empty();
     private boolean allowPackaged;
@@ -111,7 +111,7 @@ final class PreflightChecksTest {
 
     @Test
     void a_binary_of_a_package_is_replaced_only_where_the_package_stays_as_it_is() {
-        packaged = List.of(new PackagedProgram("/usr/bin/etcd", "etcd-server", false, "dpkg"));
+        packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd-server", false, "dpkg"));
         assertThat(to("3.6.14"))
                 .hasSize(3)
                 .first()
@@ -122,9 +122,9 @@ final class PreflightChecksTest {
         allowPackaged = true;
         assertThat(to("3.6.14")).isEmpty();
         allowPackaged = false;
-        packaged = List.of(new PackagedProgram("/usr/bin/etcd", "etcd-server", true, "dpkg"));
+        packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd-server", true, "dpkg"));
         assertThat(to("3.6.14")).isEmpty();
-        packaged = List.of(new PackagedProgram("/usr/bin/etcd", "etcd", false, "rpm"));
+        packaged = List.of(new PackagedBinary("/usr/bin/etcd", "etcd", false, "rpm"));
         assertThat(ClusterProblem.help(to("3.6.14"))).contains("dnf versionlock add etcd");
     }
 
@@ -247,7 +247,7 @@ final class PreflightChecksTest {
         hosts.add(
                 new HostReport(
                         "h3", Optional.of(down), Optional.empty(), List.of(), List.of(), 0, 0.5));
-        List<MemberReport> members = new ArrayList<>(up.cluster().seen().subList(0, 2));
+        List<MemberReport> members = new ArrayList<>(up.cluster().reports().subList(0, 2));
         members.add(
                 new MemberReport.Silent("h3", MemberReason.NOT_RUNNING, "etcd does not run", ""));
         PreflightContext situation =
@@ -404,7 +404,7 @@ final class PreflightChecksTest {
                 2.5,
                 anyPatch,
                 back,
-                MemberAccess.OF_MEMBERS);
+                MemberAccess.DEFAULTS);
     }
 
     private PreflightContext situation() {

@@ -180,7 +180,7 @@ final class QuorumProbeTest {
     }
 
     private static QuorumProbe probe(HostAccess host) throws InterruptedException {
-        return QuorumProbe.at(host, MemberAccess.OF_MEMBERS, Duration.ofSeconds(9));
+        return QuorumProbe.at(host, MemberAccess.DEFAULTS, Duration.ofSeconds(9));
     }
 
     private GuardVerdict verdict() throws Exception {

@@ -112,7 +112,7 @@ final class RestoredClusterTest {
         for (int minor = 5; minor <= 7; minor++) {
             SnapshotSummary plain =
                     snapshot(Optional.empty(), Optional.of(new MinorVersion(3, minor)));
-            assertThat(a.hindrance(plain).isPresent()).isEqualTo(minor == 7);
+            assertThat(a.blocker(plain).isPresent()).isEqualTo(minor == 7);
         }
     }
 

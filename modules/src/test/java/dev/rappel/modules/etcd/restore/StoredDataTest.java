@@ -58,6 +58,6 @@ final class StoredDataTest {
                         "",
                         "");
         return StoredData.read(
-                host, dataDir.toString(), ScriptFactory.answer(host.run(look), "no answer"));
+                host, dataDir.toString(), ScriptFactory.parseOutput(host.run(look), "no answer"));
     }
 }

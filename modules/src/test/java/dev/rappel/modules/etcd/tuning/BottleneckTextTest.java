@@ -35,7 +35,7 @@ final class BottleneckTextTest {
                                         "etcd1",
                                         metrics,
                                         metrics.network(ping),
-                                        ElectionTimers.USUAL))));
+                                        ElectionTimers.DEFAULTS))));
     }
 
     @Test

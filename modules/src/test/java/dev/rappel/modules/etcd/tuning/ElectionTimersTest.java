@@ -17,11 +17,11 @@ final class ElectionTimersTest {
 
     @Test
     void slower_and_faster_timers_take_two_passes() {
-        assertThat(SLOW.from(three(ElectionTimers.USUAL)))
+        assertThat(SLOW.from(three(ElectionTimers.DEFAULTS)))
                 .containsExactly(new ElectionTimers(100, 2500), SLOW);
-        assertThat(ElectionTimers.USUAL.from(three(SLOW)))
-                .containsExactly(new ElectionTimers(100, 2500), ElectionTimers.USUAL);
-        assertThat(new ElectionTimers(150, 1500).from(three(ElectionTimers.USUAL))).hasSize(1);
+        assertThat(ElectionTimers.DEFAULTS.from(three(SLOW)))
+                .containsExactly(new ElectionTimers(100, 2500), ElectionTimers.DEFAULTS);
+        assertThat(new ElectionTimers(150, 1500).from(three(ElectionTimers.DEFAULTS))).hasSize(1);
     }
 
     @Test
@@ -56,13 +56,13 @@ final class ElectionTimersTest {
 
     @Test
     void usual_timers_suit_a_local_network_and_no_ocean() {
-        assertThat(ElectionTimers.USUAL.suit(0.4)).isTrue();
-        assertThat(ElectionTimers.USUAL.suit(350)).isFalse();
+        assertThat(ElectionTimers.DEFAULTS.suit(0.4)).isTrue();
+        assertThat(ElectionTimers.DEFAULTS.suit(350)).isFalse();
         assertThat(ElectionTimers.of(350)).isEqualTo(new ElectionTimers(400, 4000));
-        assertThat(ElectionTimers.of(0.4)).isEqualTo(ElectionTimers.USUAL);
+        assertThat(ElectionTimers.of(0.4)).isEqualTo(ElectionTimers.DEFAULTS);
         assertThat(ElectionTimers.of(90_000).valid()).isTrue();
-        assertThat(ElectionTimers.words(121.4))
-                .isEqualTo(ElectionTimers.words(148))
+        assertThat(ElectionTimers.describeRoundTrip(121.4))
+                .isEqualTo(ElectionTimers.describeRoundTrip(148))
                 .isEqualTo("round trips between members take 100 to 150 ms");
         for (double roundTrip = 0.1; roundTrip <= 5000; roundTrip++) {
             assertThat(ElectionTimers.of(roundTrip).suit(roundTrip)).as("%s", roundTrip).isTrue();

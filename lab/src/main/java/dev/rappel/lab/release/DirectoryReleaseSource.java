@@ -12,7 +12,7 @@ import java.util.Optional;
  * A user-specified directory of archives. Each archive is next to a {@code SHA256SUMS}, either at
  * the top level or in a version subdirectory such as {@code v3.7.1}.
  */
-record FolderReleaseSource(Path folder) implements ReleaseSource {
+record DirectoryReleaseSource(Path folder) implements ReleaseSource {
     @Override
     public String name() {
         return "RAPPEL_RELEASES=" + folder;
@@ -30,10 +30,10 @@ record FolderReleaseSource(Path folder) implements ReleaseSource {
         if (archive.isEmpty()) {
             return new Outcome.Absent(
                     "found neither %s nor %s/%s"
-                            .formatted(id.archiveName(), id.versionFolder(), id.archiveName()));
+                            .formatted(id.archiveName(), id.versionDirectory(), id.archiveName()));
         }
         step.now("copying " + archive.get());
-        String expectedSha256 = promised(archive.get());
+        String expectedSha256 = expectedChecksum(archive.get());
         Path copy = work.resolve(id.archiveName());
         try {
             Files.copy(archive.get(), copy);
@@ -49,14 +49,14 @@ record FolderReleaseSource(Path folder) implements ReleaseSource {
 
     /** Finds the archive in either directory layout. */
     static Optional<Path> archive(Path folder, ReleaseId id) {
-        return List.of(folder.resolve(id.versionFolder()), folder).stream()
+        return List.of(folder.resolve(id.versionDirectory()), folder).stream()
                 .map(f -> f.resolve(id.archiveName()))
                 .filter(Files::isRegularFile)
                 .findFirst();
     }
 
     /** Returns the archive's expected checksum from the adjacent checksum file. */
-    static String promised(Path archive) throws Failure, InterruptedException {
+    static String expectedChecksum(Path archive) throws Failure, InterruptedException {
         Path digests = archive.resolveSibling(ReleaseId.SUMS);
         String name = archive.getFileName().toString();
         try {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 @AnalyzeClasses(
         packages = "dev.rappel.modules",
         importOptions = ImportOption.DoNotIncludeTests.class)
-final class ModuleRoomsTest {
+final class ModulesArchitectureTest {
     private static final String PACKAGE = "dev.rappel.modules.";
 
     /** What rooms share lies above them. */

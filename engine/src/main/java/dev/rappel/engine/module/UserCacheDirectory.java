@@ -9,8 +9,8 @@ import java.util.Map;
  * <p>It is {@code RAPPEL_CACHE} if set, otherwise {@code rappel} in {@code XDG_CACHE_HOME} or
  * {@code ~/.cache}.
  */
-public final class UserCacheFolder {
-    private UserCacheFolder() {}
+public final class UserCacheDirectory {
+    private UserCacheDirectory() {}
 
     /** Resolves the directory for an environment and home directory, without creating it. */
     public static Path of(Map<String, String> environment, Path home) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A local directory of etcd release archives, under their upstream file names. */
-record LocalReleaseFolder(Path path, List<Archive> archives) {
+record LocalReleaseDirectory(Path path, List<Archive> archives) {
     private static final Pattern NAME =
             Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-([a-z0-9]+)\\.tar\\.gz");
 
@@ -28,9 +28,9 @@ record LocalReleaseFolder(Path path, List<Archive> archives) {
         }
     }
 
-    static LocalReleaseFolder of(Path path) throws Failure {
+    static LocalReleaseDirectory of(Path path) throws Failure {
         try (Stream<Path> files = Files.list(path)) {
-            return new LocalReleaseFolder(
+            return new LocalReleaseDirectory(
                     path, files.flatMap(file -> archive(file).stream()).toList());
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read directory " + path)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @AnalyzeClasses(
         packages = "dev.rappel.engine",
         importOptions = ImportOption.DoNotIncludeTests.class)
-final class HouseTest {
+final class EngineArchitectureTest {
     @ArchTest
     static final ArchRule rooms_use_only_rooms_below =
             layeredArchitecture()

@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.host.DiscoveredMember.Program;
 import java.util.List;
 
 /** A strategy for changing a member's etcd version: binaries or a container image. */
-interface ProgramReplacement {
+interface VersionReplacement {
     /** Returns the desired binaries for a host. */
     BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure;
 

@@ -1,16 +1,16 @@
 package dev.rappel.lab.process;
 
-import dev.rappel.engine.module.UserCacheFolder;
+import dev.rappel.engine.module.UserCacheDirectory;
 import java.nio.file.Path;
 
 /**
  * The cache directory for releases, images and labs. Everything in it can be recreated, so it may
  * be deleted while no lab is running.
  */
-public record CacheFolder(Path root) {
+public record CacheDirectory(Path root) {
     /** Returns the current user's cache directory. */
-    public static CacheFolder ofThisUser() {
-        return new CacheFolder(UserCacheFolder.ofThisUser());
+    public static CacheDirectory ofThisUser() {
+        return new CacheDirectory(UserCacheDirectory.ofThisUser());
     }
 
     public Path releases() {

@@ -9,8 +9,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes directories recursively. */
-final class FolderDeleter {
-    private FolderDeleter() {}
+final class DirectoryDeleter {
+    private DirectoryDeleter() {}
 
     /** Deletes the directory if it exists, without following symlinks. */
     static void delete(Path root) throws IOException {

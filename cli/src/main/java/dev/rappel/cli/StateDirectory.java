@@ -15,31 +15,31 @@ import java.util.Optional;
 /**
  * The directory for state that outlives a run. Run directories are readable only by their owner.
  */
-record StateFolder(Path folder) {
+record StateDirectory(Path directory) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** Uses {@code $RAPPEL_STATE} if set, otherwise the XDG state directory. */
-    static StateFolder of(Map<String, String> environment, String home) {
+    static StateDirectory of(Map<String, String> environment, String home) {
         Optional<String> configured =
                 Optional.ofNullable(environment.get("RAPPEL_STATE")).filter(s -> !s.isBlank());
         Optional<Path> xdg =
                 Optional.ofNullable(environment.get("XDG_STATE_HOME"))
                         .filter(s -> s.startsWith("/"))
                         .map(s -> Path.of(s).resolve("rappel"));
-        return new StateFolder(
+        return new StateDirectory(
                 configured
                         .map(Path::of)
                         .or(() -> xdg)
                         .orElse(Path.of(home, ".local", "state", "rappel")));
     }
 
-    static StateFolder ofThisUser() {
+    static StateDirectory ofThisUser() {
         return of(System.getenv(), System.getProperty("user.home"));
     }
 
     Path runs() {
-        return folder.resolve("runs");
+        return directory.resolve("runs");
     }
 
     /**

@@ -15,14 +15,14 @@ import java.util.Set;
  * Reads the {@code --list} output of dynamic inventory scripts and of {@code ansible-inventory}.
  * Each group has lists of hosts and children, and host variables are under {@code _meta.hostvars}.
  */
-final class InventoryProgramOutput {
+final class InventoryScriptOutput {
     private static final String META = "_meta";
     private static final String VAULT = "__ansible_vault";
     private static final Set<String> TAG_KEYS = Set.of(VAULT, "__ansible_unsafe");
 
     private final InventoryDraft draft;
 
-    private InventoryProgramOutput(InventoryDraft draft) {
+    private InventoryScriptOutput(InventoryDraft draft) {
         this.draft = draft;
     }
 
@@ -74,7 +74,7 @@ final class InventoryProgramOutput {
     }
 
     static void read(YamlNode.Mapping root, InventoryDraft draft) {
-        InventoryProgramOutput output = new InventoryProgramOutput(draft);
+        InventoryScriptOutput output = new InventoryScriptOutput(draft);
         root.entries().stream()
                 .filter(entry -> !entry.key().text().equals(META))
                 .forEach(output::group);
@@ -109,7 +109,7 @@ final class InventoryProgramOutput {
     }
 
     private void host(DraftGroup group, YamlNode.Scalar name) {
-        draft.hosts(name.text(), InventoryYamlParser.places(name), group);
+        draft.hosts(name.text(), InventoryYamlParser.positions(name), group);
     }
 
     private void child(DraftGroup group, YamlNode.Scalar name) {
@@ -128,7 +128,7 @@ final class InventoryProgramOutput {
     private List<InventoryVariable> variables(YamlNode.Mapping vars) {
         return VariableFile.variables(
                 new YamlNode.Mapping(
-                        vars.entries().stream().map(InventoryProgramOutput::unmarked).toList(),
+                        vars.entries().stream().map(InventoryScriptOutput::unmarked).toList(),
                         vars.span()),
                 draft.problems);
     }
@@ -146,7 +146,7 @@ final class InventoryProgramOutput {
             case YamlNode.Scalar scalar -> scalar;
             case YamlNode.Sequence(var items, var span) ->
                     new YamlNode.Sequence(
-                            items.stream().map(InventoryProgramOutput::unmarked).toList(), span);
+                            items.stream().map(InventoryScriptOutput::unmarked).toList(), span);
             case YamlNode.Mapping(var entries, var span) -> {
                 if (entries.size() == 1
                         && TAG_KEYS.contains(entries.getFirst().key().text())
@@ -155,7 +155,7 @@ final class InventoryProgramOutput {
                     yield new YamlNode.Scalar(text.text(), text.style(), secret, true, span);
                 }
                 yield new YamlNode.Mapping(
-                        entries.stream().map(InventoryProgramOutput::unmarked).toList(), span);
+                        entries.stream().map(InventoryScriptOutput::unmarked).toList(), span);
             }
         };
     }
@@ -169,7 +169,7 @@ final class InventoryProgramOutput {
                 Diagnostic.error(
                                 InventoryErrorCode.BAD_STRUCTURE,
                                 "expected a list of names",
-                                InventoryYamlParser.begin(node))
+                                InventoryYamlParser.firstLine(node))
                         .note("in a file with `_meta`, `hosts` and `children` must be lists"));
         return List.of();
     }

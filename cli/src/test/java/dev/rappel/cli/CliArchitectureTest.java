@@ -9,7 +9,7 @@ import com.tngtech.archunit.lang.ArchRule;
 
 /** The rooms of the command line keep to what their package-infos say. */
 @AnalyzeClasses(packages = "dev.rappel.cli", importOptions = ImportOption.DoNotIncludeTests.class)
-final class CommandRoomsTest {
+final class CliArchitectureTest {
     @ArchTest
     static final ArchRule progress_is_shown_without_knowing_of_what =
             noClasses()

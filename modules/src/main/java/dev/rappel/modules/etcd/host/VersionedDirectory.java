@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  *
  * @param path the real path
  */
-record VersionedFolder(String path) {
+record VersionedDirectory(String path) {
     private static final Pattern VERSION = Pattern.compile("(?<![\\d.])\\d+\\.\\d+(\\.\\d+)?");
 
     /** Whether the path names version {@code before} but not {@code after}. */

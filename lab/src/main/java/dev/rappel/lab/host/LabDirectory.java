@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.CacheFolder;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +18,9 @@ import java.util.Set;
  * @param lab the lab's name
  * @param path the directory
  */
-public record LabFolder(String lab, Path path) {
-    static LabFolder of(CacheFolder cache, String lab) {
-        return new LabFolder(lab, cache.labs().resolve(lab));
+public record LabDirectory(String lab, Path path) {
+    static LabDirectory of(CacheDirectory cache, String lab) {
+        return new LabDirectory(lab, cache.labs().resolve(lab));
     }
 
     /**

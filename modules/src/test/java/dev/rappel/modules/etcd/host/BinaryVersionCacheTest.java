@@ -12,11 +12,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ProgramVersionCacheTest {
+final class BinaryVersionCacheTest {
     @TempDir private Path folder;
 
-    private ProgramVersionCache kept(Instant now) {
-        return ProgramVersionCache.kept(folder.resolve("sums"), now);
+    private BinaryVersionCache kept(Instant now) {
+        return BinaryVersionCache.persistent(folder.resolve("sums"), now);
     }
 
     @Test
@@ -60,7 +60,7 @@ final class ProgramVersionCacheTest {
 
     @Test
     void hosts_are_told_of_what_was_seen_last() {
-        ProgramVersionCache digests = ProgramVersionCache.none();
+        BinaryVersionCache digests = BinaryVersionCache.none();
         for (int i = 0; i < 150; i++) {
             digests.learn("k" + i, "s", "v");
         }

@@ -10,7 +10,7 @@ import com.tngtech.archunit.lang.ArchRule;
 
 /** The rooms of the lab and the one direction in which they may use each other. */
 @AnalyzeClasses(packages = "dev.rappel.lab", importOptions = ImportOption.DoNotIncludeTests.class)
-final class HouseTest {
+final class LabArchitectureTest {
     @ArchTest
     static final ArchRule rooms_use_only_rooms_below =
             layeredArchitecture()

@@ -6,18 +6,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Checks, without writing, whether a snapshot can be saved in a directory. */
-final class SnapshotFolderCheck {
+final class SnapshotDirectoryCheck {
     private static final long KILOBYTE = 1_000;
     private static final long MEGABYTE = 1_000_000;
 
-    private SnapshotFolderCheck() {}
+    private SnapshotDirectoryCheck() {}
 
     /**
      * Returns the reason why the snapshot cannot be saved, if any.
      *
      * @param size the database size in bytes
      */
-    static Optional<String> trouble(Path directory, long size) {
+    static Optional<String> problem(Path directory, long size) {
         Path existing = directory.toAbsolutePath().normalize();
         while (!Files.exists(existing) && existing.getParent() != null) {
             existing = existing.getParent();

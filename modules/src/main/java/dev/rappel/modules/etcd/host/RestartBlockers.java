@@ -14,7 +14,7 @@ import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.FileValueCheck;
 import dev.rappel.modules.etcd.config.MemberConfig;
-import dev.rappel.modules.etcd.host.DiscoveredMember.DataFolder;
+import dev.rappel.modules.etcd.host.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Finds reasons why a member would fail to start, or lose its data or identity, after a restart.
  */
-final class RestartHindrances {
+final class RestartBlockers {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
@@ -38,14 +38,14 @@ final class RestartHindrances {
     private static final MinorVersion OLDEST = new MinorVersion(3, 4);
     private static final MinorVersion NEEDS_MAPPING = new MinorVersion(3, 6);
 
-    private RestartHindrances() {}
+    private RestartBlockers() {}
 
     /**
      * Returns the blockers in the configuration. Performs no I/O.
      *
      * @param config the configuration on disk
      */
-    static Stream<HostProblem> hindrances(DiscoveredMember member, MemberConfig config) {
+    static Stream<HostProblem> blockers(DiscoveredMember member, MemberConfig config) {
         return Stream.concat(
                 Stream.of(
                                 newCluster(config),
@@ -60,7 +60,7 @@ final class RestartHindrances {
      * Returns the first blocker for a start with the binary and configuration on disk. Performs no
      * I/O.
      */
-    static Optional<HostProblem> hindrance(DiscoveredMember member) {
+    static Optional<HostProblem> blocker(DiscoveredMember member) {
         return skippedMinor(member)
                 .or(() -> missingCompatibilityFlag(member))
                 .or(() -> ofConfig(member))
@@ -69,7 +69,7 @@ final class RestartHindrances {
 
     /** Returns the first blocker in the configuration alone. */
     static Optional<HostProblem> ofConfig(DiscoveredMember member) {
-        return minor(member).flatMap(m -> hindrances(member, member.config(m)).findFirst());
+        return minor(member).flatMap(m -> blockers(member, member.config(m)).findFirst());
     }
 
     /** Runs the installed binary to check that it accepts the configured options. */
@@ -121,7 +121,7 @@ final class RestartHindrances {
                 ? Optional.of(
                         new HostProblem(
                                 "a downgrade is enabled on the cluster, which prevents etcd 3.5 from starting",
-                                PendingDowngradeProbe.CALL_OFF))
+                                PendingDowngradeProbe.CANCEL_HELP))
                 : Optional.empty();
     }
 
@@ -141,26 +141,26 @@ final class RestartHindrances {
                         .isPresent();
         return minorChanges
                         && next.isPresent()
-                        && UnreadableWalEntries.stop(host, member, next.get())
+                        && UnreadableWalEntries.wouldCrash(host, member, next.get())
                 ? Optional.of(
                         new HostProblem(
                                 next.get().written()
                                         + " is installed, which crashes on WAL entries written by 3.5 members",
                                 "install 3.7.4 or later; or run "
-                                        + MinorVersion.of(next.get()).playbookBack()
+                                        + MinorVersion.of(next.get()).rollbackPlaybook()
                                         + ", which gets past those entries and restarts the members"))
                 : Optional.empty();
     }
 
     /** Returns the installed minor version; empty if it is unknown or unsupported. */
     static Optional<MinorVersion> minor(DiscoveredMember member) {
-        return member.installed().map(MinorVersion::of).filter(m -> ConfigTranslator.knows(m, m));
+        return member.installed().map(MinorVersion::of).filter(m -> ConfigTranslator.supports(m, m));
     }
 
     /** Checks for a full disk: etcd preallocates a WAL file at startup, and exits if it cannot. */
     private static Optional<HostProblem> diskFull(DiscoveredMember member) {
         return minor(member)
-                .flatMap(m -> member.dataFolder(member.config(m)))
+                .flatMap(m -> member.dataDirectory(member.config(m)))
                 .filter(d -> d.freeBytes() < MIN_FREE_BYTES)
                 .map(d ->
                         new HostProblem(
@@ -181,7 +181,7 @@ final class RestartHindrances {
                         new HostProblem(
                                 s.written()
                                         + " ("
-                                        + s.place().at()
+                                        + s.location().at()
                                         + "): with this option the member removes all others"
                                         + " from the cluster when it starts",
                                 "remove it; where only the running process still has it, restart"
@@ -190,7 +190,7 @@ final class RestartHindrances {
 
     private static Optional<HostProblem> wrongValue(DiscoveredMember member, MemberConfig config) {
         return minor(member)
-                .flatMap(m -> FileValueCheck.mistake(config, m))
+                .flatMap(m -> FileValueCheck.firstError(config, m))
                 .map(why ->
                         new HostProblem(
                                 why + "; etcd would exit at startup",
@@ -208,7 +208,7 @@ final class RestartHindrances {
                 .flatMap(_ -> config.setting("peer-transport-security"))
                 .map(s ->
                         new HostProblem(
-                                s.place().at() + " is empty, which etcd rejects at startup",
+                                s.location().at() + " is empty, which etcd rejects at startup",
                                 "remove it, or add its keys"));
     }
 
@@ -218,15 +218,15 @@ final class RestartHindrances {
      */
     private static Optional<HostProblem> changedDataDirectory(
             DiscoveredMember member, MemberConfig config) {
-        Optional<DataFolder> open = member.data().stream().filter(DataFolder::isOpen).findFirst();
+        Optional<DataDirectory> open = member.data().stream().filter(DataDirectory::isOpen).findFirst();
         Optional<String> next =
                 member.process()
-                        .filter(_ -> config.trouble().isEmpty())
+                        .filter(_ -> config.parseError().isEmpty())
                         .map(p -> p.dataDir(config::value))
-                        .filter(RestartHindrances::isWhole);
+                        .filter(RestartBlockers::isLiteral);
         return open.isEmpty()
                         || next.isEmpty()
-                        || member.dataFolder(next.get()).filter(DataFolder::isOpen).isPresent()
+                        || member.dataDirectory(next.get()).filter(DataDirectory::isOpen).isPresent()
                 ? Optional.empty()
                 : Optional.of(
                         new HostProblem(
@@ -240,7 +240,7 @@ final class RestartHindrances {
     }
 
     /** Whether a value is free of variables and specifiers, which only systemd can expand. */
-    static boolean isWhole(String path) {
+    static boolean isLiteral(String path) {
         return !path.matches(".*[$%].*");
     }
 
@@ -269,7 +269,7 @@ final class RestartHindrances {
                                         + next.get().written()
                                         + " is installed, which cannot start on 3.5 data without next-cluster-version-compatible",
                                 "to downgrade, run etcd-downgrade-3.5-to-3.4.yml; to stay at 3.5, reinstall 3.5: "
-                                        + OLDEST.next().playbookBack()));
+                                        + OLDEST.next().rollbackPlaybook()));
     }
 
     /** Checks that the installed version is at most one minor version away from the running one. */

@@ -1,6 +1,6 @@
 package dev.rappel.modules.etcd.host;
 
-import dev.rappel.engine.module.UserCacheFolder;
+import dev.rappel.engine.module.UserCacheDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ import java.util.SequencedMap;
  * Hashing 60 MB per host for every task, in both plan and run, would take longer than the rest of a
  * rolling restart. Persisted entries expire after a day.
  */
-public final class ProgramVersionCache {
+public final class BinaryVersionCache {
     private static final Duration TTL = Duration.ofDays(1);
 
     /**
@@ -34,22 +34,22 @@ public final class ProgramVersionCache {
     private final Map<String, String> entries = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Optional<Path> file;
 
-    private ProgramVersionCache(Optional<Path> file) {
+    private BinaryVersionCache(Optional<Path> file) {
         this.file = file;
     }
 
     /** Returns an empty cache that is not persisted. */
-    static ProgramVersionCache none() {
-        return new ProgramVersionCache(Optional.empty());
+    static BinaryVersionCache none() {
+        return new BinaryVersionCache(Optional.empty());
     }
 
     /** Loads the current user's persistent cache, ignoring unreadable entries. */
-    static ProgramVersionCache kept() {
-        return kept(cacheDirectory().resolve("sums"), Instant.now());
+    static BinaryVersionCache persistent() {
+        return persistent(cacheDirectory().resolve("sums"), Instant.now());
     }
 
-    static ProgramVersionCache kept(Path file, Instant now) {
-        ProgramVersionCache digests = new ProgramVersionCache(Optional.of(file));
+    static BinaryVersionCache persistent(Path file, Instant now) {
+        BinaryVersionCache digests = new BinaryVersionCache(Optional.of(file));
         try {
             digests.read(file, now);
         } catch (IOException _) {
@@ -133,6 +133,6 @@ public final class ProgramVersionCache {
 
     /** The local directory for unpacked binaries and their digests. */
     static Path cacheDirectory() {
-        return UserCacheFolder.ofThisUser().resolve("programs");
+        return UserCacheDirectory.ofThisUser().resolve("programs");
     }
 }

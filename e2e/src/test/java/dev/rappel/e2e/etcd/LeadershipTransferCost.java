@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.List;
 
 /** Measures how many requests a leadership transfer alone fails. */
-final class HandOver {
+final class LeadershipTransferCost {
     private static final int TIMES = 3;
     private static final Duration BEFORE = Duration.ofMillis(700);
     private static final Duration AFTER = Duration.ofMillis(1500);
 
-    private HandOver() {}
+    private LeadershipTransferCost() {}
 
     /**
      * Returns the maximum number of failed requests over several transfers, and at least the number

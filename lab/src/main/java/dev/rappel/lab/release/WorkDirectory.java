@@ -11,29 +11,29 @@ import java.util.stream.Stream;
  * A temporary directory on the store's file system, deleted on close. Leftovers of a killed process
  * are removed by the next one that fetches the same release.
  */
-final class WorkFolder implements AutoCloseable {
+final class WorkDirectory implements AutoCloseable {
     private final Path root;
 
-    private WorkFolder(Path root) {
+    private WorkDirectory(Path root) {
         this.root = root;
     }
 
     /** Creates a work directory. The caller must hold the release's lock. */
-    static WorkFolder make(Path parent, ReleaseId id) throws Failure, InterruptedException {
+    static WorkDirectory make(Path parent, ReleaseId id) throws Failure, InterruptedException {
         try {
             Files.createDirectories(parent);
-            String prefix = id.topFolder() + "-";
+            String prefix = id.topDirectory() + "-";
             List<Path> others;
             try (Stream<Path> all = Files.list(parent)) {
                 others = all.filter(p -> p.getFileName().toString().startsWith(prefix)).toList();
             }
             for (Path other : others) {
                 if (isLeftover(other.getFileName().toString().substring(prefix.length()))) {
-                    FolderDeleter.delete(other);
+                    DirectoryDeleter.delete(other);
                 }
             }
             long pid = ProcessHandle.current().pid();
-            return new WorkFolder(Files.createTempDirectory(parent, prefix + pid + "-"));
+            return new WorkDirectory(Files.createTempDirectory(parent, prefix + pid + "-"));
         } catch (IOException e) {
             throw DiskErrorExplainer.of("preparing " + id, parent, e);
         }
@@ -57,7 +57,7 @@ final class WorkFolder implements AutoCloseable {
     @Override
     public void close() throws Failure {
         try {
-            FolderDeleter.delete(root);
+            DirectoryDeleter.delete(root);
         } catch (IOException e) {
             throw DiskErrorExplainer.uninterrupted("cleaning up " + root, root, e);
         }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Lists directories and formats their paths for messages. */
-final class FolderListing {
+final class DirectoryListing {
     /** The replacement character for file name bytes that the current locale cannot decode. */
     private static final char UNREADABLE = '\ufffd';
 
-    private FolderListing() {}
+    private DirectoryListing() {}
 
     /**
      * Returns the names in a directory in Ansible's sort order. If it is unreadable, reports an
@@ -57,7 +57,7 @@ final class FolderListing {
      * Returns the extension including its dot, or an empty string. Leading dots do not start an
      * extension.
      */
-    static String ending(String name) {
+    static String extension(String name) {
         int dot = name.lastIndexOf('.');
         int first = 0;
         while (first < name.length() && name.charAt(first) == '.') {

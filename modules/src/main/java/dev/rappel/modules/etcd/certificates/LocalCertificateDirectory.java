@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param folder empty if none was given
  */
-public record LocalCertificateFolder(Optional<Path> folder) {
+public record LocalCertificateDirectory(Optional<Path> folder) {
     /**
      * Finds the local file for a path on a host: in the host's subdirectory, by full path or by
      * file name, or else at the top level, for files that all hosts share.
@@ -35,7 +35,7 @@ public record LocalCertificateFolder(Optional<Path> folder) {
     }
 
     /** Returns the local path at which the operator should put a host's file. */
-    public String place(String host, String path) {
+    public String expectedPath(String host, String path) {
         return folder.map(f -> f.resolve(host).toString()).orElse("FOLDER/" + host)
                 + "/"
                 + name(path);

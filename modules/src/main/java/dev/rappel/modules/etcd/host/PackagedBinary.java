@@ -14,7 +14,7 @@ import java.util.List;
  * @param held whether the package is on hold in dpkg
  * @param manager {@code dpkg} or {@code rpm}
  */
-public record PackagedProgram(String path, String name, boolean held, String manager) {
+public record PackagedBinary(String path, String name, boolean held, String manager) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Returns a script that finds the packages that own a member's binaries. */
@@ -30,12 +30,12 @@ public record PackagedProgram(String path, String name, boolean held, String man
     }
 
     /** Parses the result of {@link #ask}. A failed query yields no packages. */
-    public static List<PackagedProgram> answer(ScriptResult reply) {
+    public static List<PackagedBinary> answer(ScriptResult reply) {
         return reply.out()
                 .lines()
                 .map(line -> line.split(" ", 4))
                 .filter(part -> part.length == 4)
-                .map(part -> new PackagedProgram(part[3], part[2], part[1].equals("held"), part[0]))
+                .map(part -> new PackagedBinary(part[3], part[2], part[1].equals("held"), part[0]))
                 .toList();
     }
 
