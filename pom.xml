@@ -12,8 +12,8 @@
   <description>A playbook engine that changes clusters of hosts over SSH, one host at a time, and never loses a quorum.</description>
 
   <modules>
-    <module>testkit</module>
     <module>engine</module>
+    <module>testkit</module>
     <module>modules</module>
     <module>lab</module>
     <module>cli</module>
@@ -147,7 +147,12 @@
       </dependency>
       <dependency>
         <groupId>dev.rappel</groupId>
-        <artifactId>rappel-modules</artifactId>
+        <artifactId>rappel-modules-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
+        <artifactId>rappel-modules-etcd</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>
-      <artifactId>rappel-modules</artifactId>
+      <artifactId>rappel-modules-etcd</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

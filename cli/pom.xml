@@ -18,7 +18,11 @@
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>
-      <artifactId>rappel-modules</artifactId>
+      <artifactId>rappel-modules-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-modules-etcd</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>

@@ -9,7 +9,13 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>rappel-modules</artifactId>
+  <packaging>pom</packaging>
   <name>Rappel :: modules</name>
+
+  <modules>
+    <module>core</module>
+    <module>etcd</module>
+  </modules>
 
   <dependencies>
     <dependency>
@@ -17,21 +23,8 @@
       <artifactId>rappel-engine</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.rappel</groupId>
       <artifactId>rappel-lab</artifactId>
-      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

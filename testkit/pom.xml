@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-engine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
     </dependency>

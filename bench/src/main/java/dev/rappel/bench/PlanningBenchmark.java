@@ -2,7 +2,7 @@ package dev.rappel.bench;
 
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.playbook.Playbook;
+import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,8 @@
 package dev.rappel.cli;
 
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.session.ShippedFiles;
+import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;

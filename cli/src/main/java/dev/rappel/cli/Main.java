@@ -1,7 +1,25 @@
 package dev.rappel.cli;
 
+import dev.rappel.cli.command.CheckCommand;
+import dev.rappel.cli.command.ExplainCommand;
+import dev.rappel.cli.command.FactsCommand;
+import dev.rappel.cli.command.InventoryCommand;
+import dev.rappel.cli.command.ModulesCommand;
+import dev.rappel.cli.command.PathConverter;
+import dev.rappel.cli.command.PlanCommand;
+import dev.rappel.cli.command.PlaybooksCommand;
+import dev.rappel.cli.command.ReportCommand;
+import dev.rappel.cli.command.ResumeCommand;
+import dev.rappel.cli.command.RunCommand;
+import dev.rappel.cli.command.RunStatusCommand;
+import dev.rappel.cli.command.SchemaCommand;
 import dev.rappel.cli.lab.LabCommand;
 import dev.rappel.cli.lab.PassThroughCommand;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.cli.terminal.SignalHandling;
+import dev.rappel.cli.terminal.StandardOutput;
+import dev.rappel.cli.terminal.TimedWrite;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;

@@ -7,11 +7,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The rooms of the command line keep to what their package-infos say. */
+/** The directions in which the packages may depend on each other. */
 @AnalyzeClasses(packages = "dev.rappel.cli", importOptions = ImportOption.DoNotIncludeTests.class)
 final class CliArchitectureTest {
     @ArchTest
-    static final ArchRule progress_is_shown_without_knowing_of_what =
+    static final ArchRule progress_display_is_generic =
             noClasses()
                     .that()
                     .resideInAPackage("dev.rappel.cli.progress..")
@@ -26,8 +26,7 @@ final class CliArchitectureTest {
     static final ArchRule commands_use_modules_only_through_the_engine =
             noClasses()
                     .that()
-                    .resideInAPackage("dev.rappel.cli")
-                    .should()
+                    .resideInAnyPackage("dev.rappel.cli", "dev.rappel.cli.command", "dev.rappel.cli.session", "dev.rappel.cli.terminal").should()
                     .dependOnClassesThat()
                     .resideInAPackage("dev.rappel.modules..");
 }

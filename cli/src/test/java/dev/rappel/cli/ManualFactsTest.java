@@ -2,6 +2,7 @@ package dev.rappel.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.Modules;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import picocli.CommandLine;
 /** Names and messages in the manual, compared with what the product has and prints. */
 final class ManualFactsTest {
     private static final List<String> SOURCES =
-            List.of("engine", "modules", "lab", "cli", "e2e", "testkit");
+            List.of("engine", "modules/core", "modules/etcd", "lab", "cli", "e2e", "testkit");
     private static final Pattern SHIPPED =
             Pattern.compile("(?<![/.\\w])etcd-[a-z][a-z0-9.-]*\\.(?:yml|ini)");
     private static final Pattern VARIABLE = Pattern.compile("\\betcd_[a-z_]+");

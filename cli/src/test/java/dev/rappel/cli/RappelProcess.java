@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The command as a process of its own, from the classes under test. */
-final class RappelProcess {
+public final class RappelProcess {
     private RappelProcess() {}
 
     /** The command line of {@code rappel words…}. */
-    static List<String> commandLine(String... words) {
+    public static List<String> commandLine(String... words) {
         List<String> all =
                 new ArrayList<>(
                         List.of(

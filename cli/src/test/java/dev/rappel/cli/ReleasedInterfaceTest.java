@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;

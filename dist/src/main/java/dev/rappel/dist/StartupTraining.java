@@ -1,6 +1,6 @@
 package dev.rappel.dist;
 
-import dev.rappel.cli.ExitCode;
+import dev.rappel.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

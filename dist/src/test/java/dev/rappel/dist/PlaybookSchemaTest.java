@@ -9,7 +9,7 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Modules;
-import dev.rappel.engine.playbook.PlaybookSchema;
+import dev.rappel.engine.playbook.read.PlaybookSchema;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

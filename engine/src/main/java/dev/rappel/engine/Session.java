@@ -10,7 +10,7 @@ import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.Planner;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.StrategyHostSorter;
-import dev.rappel.engine.playbook.Playbook;
+import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.RunSettings;
 import dev.rappel.engine.text.Failure;

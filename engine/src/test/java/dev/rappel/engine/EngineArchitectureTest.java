@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rooms of the engine and the one direction in which they may use each other. */
+/** The directions in which the packages may depend on each other. */
 @AnalyzeClasses(
         packages = "dev.rappel.engine",
         importOptions = ImportOption.DoNotIncludeTests.class)
 final class EngineArchitectureTest {
     @ArchTest
-    static final ArchRule rooms_use_only_rooms_below =
+    static final ArchRule packages_depend_only_on_lower_layers =
             layeredArchitecture()
                     .consideringOnlyDependenciesInLayers()
                     .withOptionalLayers(true)
@@ -84,7 +84,7 @@ final class EngineArchitectureTest {
                     .mayOnlyAccessLayers("event", "plan", "module", "inventory", "value", "text");
 
     @ArchTest
-    static final ArchRule no_room_is_part_of_a_circle =
+    static final ArchRule packages_are_free_of_cycles =
             slices().matching("dev.rappel.engine.(*)..").should().beFreeOfCycles();
 
     @Test

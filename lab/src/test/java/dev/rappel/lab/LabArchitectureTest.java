@@ -8,11 +8,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The rooms of the lab and the one direction in which they may use each other. */
+/** The directions in which the packages may depend on each other. */
 @AnalyzeClasses(packages = "dev.rappel.lab", importOptions = ImportOption.DoNotIncludeTests.class)
 final class LabArchitectureTest {
     @ArchTest
-    static final ArchRule rooms_use_only_rooms_below =
+    static final ArchRule packages_depend_only_on_lower_layers =
             layeredArchitecture()
                     .consideringOnlyDependenciesInLayers()
                     .withOptionalLayers(true)
@@ -46,6 +46,6 @@ final class LabArchitectureTest {
                     .mayOnlyAccessLayers("cluster", "host", "release", "load", "process");
 
     @ArchTest
-    static final ArchRule no_room_is_part_of_a_circle =
+    static final ArchRule packages_are_free_of_cycles =
             slices().matching("dev.rappel.lab.(*)..").should().beFreeOfCycles();
 }

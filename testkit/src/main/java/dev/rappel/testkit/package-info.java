@@ -1,4 +1,4 @@
-/** JUnit support that the tests of several Maven modules share. It is not shipped. */
+/** Support code that the tests of several Maven modules share. It is not shipped. */
 @NullMarked
 package dev.rappel.testkit;
 

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  *
  * @param directory the working directory, which also holds the run state
  */
-record Command(Path directory) {
+public record Command(Path directory) {
     /** The playbooks of this checkout. */
-    static final Path PLAYBOOKS = findPlaybooks();
+    public static final Path PLAYBOOKS = findPlaybooks();
 
     /**
      * Catches only hangs: downgrading five members can take over six minutes on a machine that is

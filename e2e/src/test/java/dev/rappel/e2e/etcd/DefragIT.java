@@ -13,11 +13,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
-final class DefragIT {
-    static final int QUOTA = 24_000_000;
+public final class DefragIT {
+    public static final int QUOTA = 24_000_000;
 
     /** One key is written until its old values fill the quota. */
-    static final String FILL =
+    public static final String FILL =
             """
             head -c 1000000 /dev/zero | tr '\\0' x > /tmp/value
             for i in $(seq 40); do

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
  *
  * @param name a label for the test's output
  */
-record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis) {
+public record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis) {
     /** A random moment in a three-member run, biased towards restarts. */
-    static FaultMoment any(Random random) {
+    public static FaultMoment any(Random random) {
         int millis = random.nextInt(800);
         int member = 1 + random.nextInt(3);
         return List.of(
@@ -29,17 +29,17 @@ record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis
                 .get(random.nextInt(4));
     }
 
-    static FaultMoment beginning() {
+    public static FaultMoment beginning() {
         return new FaultMoment("event", _ -> true, 1, 0);
     }
 
     /** Right after the guard has allowed a restart. */
-    static FaultMoment allowed(Random random) {
+    public static FaultMoment allowed(Random random) {
         return new FaultMoment("guard passed", FaultMoment::allowed, 1 + random.nextInt(3), 0);
     }
 
     /** Waits for the moment, and returns whether the run is still in progress. */
-    boolean await(FaultedRun run) throws InterruptedException {
+    public boolean await(FaultedRun run) throws InterruptedException {
         if (run.await(kind, number).isEmpty()) {
             return false;
         }
@@ -47,7 +47,7 @@ record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis
         return run.isAlive();
     }
 
-    static boolean is(JsonNode event, String name) {
+    public static boolean is(JsonNode event, String name) {
         return event.path("event").asText().equals(name);
     }
 
@@ -59,7 +59,7 @@ record FaultMoment(String name, Predicate<JsonNode> kind, int number, int millis
         return is(event, "guarded") && event.path("allowed").asBoolean() && disrupts(event);
     }
 
-    static boolean disrupts(JsonNode event) {
+    public static boolean disrupts(JsonNode event) {
         return event.path("act").path("disrupts").asBoolean();
     }
 

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * A running {@code rappel … --json} process, whose events can be awaited and which can be
  * signalled.
  */
-final class FaultedRun {
+public final class FaultedRun {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Process process;
@@ -36,7 +36,7 @@ final class FaultedRun {
      * @param state where it keeps its journals
      * @param errors where its standard error goes
      */
-    static FaultedRun start(Path folder, Path state, Path errors, List<String> arguments)
+    public static FaultedRun start(Path folder, Path state, Path errors, List<String> arguments)
             throws IOException {
         List<String> all = new ArrayList<>(arguments);
         all.add("--json");
@@ -70,12 +70,12 @@ final class FaultedRun {
         }
     }
 
-    synchronized List<JsonNode> events() {
+    public synchronized List<JsonNode> events() {
         return List.copyOf(events);
     }
 
     /** Waits for the nth event of a kind; empty if the run ends first. */
-    synchronized Optional<JsonNode> await(Predicate<JsonNode> kind, int number)
+    public synchronized Optional<JsonNode> await(Predicate<JsonNode> kind, int number)
             throws InterruptedException {
         while (true) {
             Optional<JsonNode> found = events.stream().filter(kind).skip(number - 1L).findFirst();
@@ -87,7 +87,7 @@ final class FaultedRun {
     }
 
     /** The host of the most recently started task, if any. */
-    Optional<String> host() {
+    public Optional<String> host() {
         return events().reversed().stream()
                 .filter(event -> event.path("event").asText().equals("task_started"))
                 .map(event -> event.path("host").asText())
@@ -95,12 +95,12 @@ final class FaultedRun {
     }
 
     /** Sends a signal by its name: KILL, TERM, INT, HUP, STOP, CONT. */
-    void signal(String name) throws Exception {
+    public void signal(String name) throws Exception {
         LocalCommand.of("kill", "-" + name, Long.toString(process.pid())).run();
     }
 
     /** Sends SIGKILL without the delay of starting {@code kill}. */
-    void kill() {
+    public void kill() {
         process.toHandle().destroyForcibly();
     }
 
@@ -109,7 +109,7 @@ final class FaultedRun {
     }
 
     /** Returns the exit status. A process that hangs is killed and fails the test. */
-    int end() throws InterruptedException {
+    public int end() throws InterruptedException {
         boolean ended = process.waitFor(15, TimeUnit.MINUTES);
         process.destroyForcibly();
         if (!ended) {

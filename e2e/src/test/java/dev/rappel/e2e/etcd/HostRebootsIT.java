@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("maintenance")
 @Tag("slow")
-final class HostRebootsIT {
+public final class HostRebootsIT {
     private static final Path PLAYBOOK = Command.PLAYBOOKS.resolve("etcd-reboot-hosts.yml");
 
     /** Offers an update that requires a reboot, like a kernel, and installs the older version. */
-    static final String KERNEL =
+    public static final String KERNEL =
             """
             mkdir -p /srv/repo /tmp/kernel/DEBIAN && cd /srv/repo
             printf '#!/bin/sh\\ntouch /run/reboot-required\\n' > /tmp/kernel/DEBIAN/postinst

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param from when systemd began to stop it, in seconds since 1970
  * @param to when etcd said that it was ready again
  */
-record Outage(String host, double from, double to) {
+public record Outage(String host, double from, double to) {
     private static final String LINES =
             """
             journalctl -u etcd --since "@$1" -o short-unix --no-pager |
@@ -20,7 +20,7 @@ record Outage(String host, double from, double to) {
             """;
 
     /** Returns all outages since the cluster was created, in chronological order. */
-    static List<Outage> of(TestRoll roll) throws Failure, InterruptedException {
+    public static List<Outage> of(TestRoll roll) throws Failure, InterruptedException {
         List<Outage> all = new ArrayList<>();
         // journalctl --since takes whole seconds, and the previous cluster may have been
         // stopped within the same second.

@@ -14,13 +14,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The playbook that downgrades 3.5 to 3.4, and variants of it for a 3.4 that is too old. */
-final class Playbook34 {
+public final class Playbook34 {
     static final Path SHIPPED = Command.PLAYBOOKS.resolve("etcd-downgrade-3.5-to-3.4.yml");
     static final Path BACK = Command.PLAYBOOKS.resolve("etcd-back-to-3.5.yml");
     static final EtcdVersion OLD = new EtcdVersion(3, 5, 33);
 
     /** The newest 3.4 that is always available. */
-    static final EtcdVersion TOO_OLD = new EtcdVersion(3, 4, 23);
+    public static final EtcdVersion TOO_OLD = new EtcdVersion(3, 4, 23);
 
     private static final String TASK =
             """

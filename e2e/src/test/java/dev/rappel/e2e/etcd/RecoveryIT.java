@@ -27,10 +27,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
-final class RecoveryIT {
+public final class RecoveryIT {
     private static final int RATE = 100;
 
-    static final String TAKE =
+    public static final String TAKE =
             """
             - hosts: etcd
               become: true
@@ -41,7 +41,7 @@ final class RecoveryIT {
                   run_once: true
             """;
 
-    static final String DESTROY =
+    public static final String DESTROY =
             "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd";
 
     private static TestSite site;
@@ -163,7 +163,7 @@ final class RecoveryIT {
     }
 
     /** Issues each member's certificates under the file names that the lab uses. */
-    static void issue(CertificateAuthority ca, List<LabMember> members, Path folder)
+    public static void issue(CertificateAuthority ca, List<LabMember> members, Path folder)
             throws Exception {
         for (LabMember member : members) {
             Path own = Files.createDirectories(folder.resolve(member.name()));
@@ -195,7 +195,7 @@ final class RecoveryIT {
         assertThat(roll.cluster().etcdctl("put", "k", value).ok()).isTrue();
     }
 
-    static Path snapshot(Path folder) throws Exception {
+    public static Path snapshot(Path folder) throws Exception {
         try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
             return files.filter(f -> f.toString().endsWith(".db")).findFirst().orElseThrow();
         }

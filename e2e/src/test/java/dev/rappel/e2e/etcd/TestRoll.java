@@ -30,9 +30,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A lab cluster, with helpers that run {@code rappel} against it in a separate process. */
-final class TestRoll {
-    static final String DOWN = "etcd-downgrade-3.7-to-3.6.yml";
-    static final String CANCEL = "etcd-downgrade-cancel.yml";
+public final class TestRoll {
+    public static final String DOWN = "etcd-downgrade-3.7-to-3.6.yml";
+    public static final String CANCEL = "etcd-downgrade-cancel.yml";
 
     private static final Set<String> NO_ARCHIVE =
             Set.of(
@@ -60,7 +60,7 @@ final class TestRoll {
         this.inventory = inventory;
     }
 
-    LabCluster cluster() {
+    public LabCluster cluster() {
         return cluster;
     }
 
@@ -70,15 +70,15 @@ final class TestRoll {
     }
 
     /** The command's working directory. */
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
-    Path inventory() {
+    public Path inventory() {
         return inventory;
     }
 
-    LabHost host(String name) throws Failure {
+    public LabHost host(String name) throws Failure {
         return site.host(name);
     }
 
@@ -96,12 +96,12 @@ final class TestRoll {
     }
 
     /** Returns a copy whose inventory has only these hosts. */
-    TestRoll withInventoryOf(String... names) throws Failure, IOException {
+    public TestRoll withInventoryOf(String... names) throws Failure, IOException {
         Path few = site.inventory(known(List.of(names)), directory);
         return new TestRoll(cluster, site, directory, few);
     }
 
-    List<String> hosts() {
+    public List<String> hosts() {
         return cluster.members().stream().map(LabMember::name).toList();
     }
 
@@ -110,7 +110,7 @@ final class TestRoll {
      * archive unless the arguments name one or the playbook takes none; rollbacks use the binaries
      * kept on the hosts and would report the variable as unused.
      */
-    LocalCommand.Result rappel(String verb, Path playbook, String... arguments)
+    public LocalCommand.Result rappel(String verb, Path playbook, String... arguments)
             throws Failure, InterruptedException {
         List<String> all = new ArrayList<>(List.of(verb, playbook.toString()));
         all.addAll(List.of("-i", inventory.toString()));
@@ -177,7 +177,7 @@ final class TestRoll {
     }
 
     /** Writes a file to the command's working directory. */
-    Path written(String name, String text) throws IOException {
+    public Path written(String name, String text) throws IOException {
         return Files.writeString(directory.resolve(name), text);
     }
 
@@ -213,7 +213,7 @@ final class TestRoll {
     }
 
     /** The etcd version that each member runs, by host. */
-    Map<String, String> versions() throws Failure, InterruptedException {
+    public Map<String, String> versions() throws Failure, InterruptedException {
         Map<String, String> versions = new TreeMap<>();
         for (LabMemberStatus member : cluster.status().members()) {
             versions.put(
@@ -224,12 +224,12 @@ final class TestRoll {
     }
 
     /** Identifies each member's process, by host; the value changes with every restart. */
-    Map<String, String> processes() throws Failure, InterruptedException {
+    public Map<String, String> processes() throws Failure, InterruptedException {
         return Untouched.processes(known(hosts()));
     }
 
     /** Asserts that the cluster settles with all members on this version. */
-    void assertAllOn(String version) throws Failure, InterruptedException {
+    public void assertAllOn(String version) throws Failure, InterruptedException {
         ClusterStatus status = cluster.settle(Duration.ofSeconds(60));
         assertThat(status.members().stream().flatMap(m -> m.answer().stream()))
                 .hasSize(hosts().size())
@@ -252,7 +252,7 @@ final class TestRoll {
     }
 
     /** Makes this member the leader. */
-    void lead(String name) throws Failure, InterruptedException {
+    public void lead(String name) throws Failure, InterruptedException {
         ClusterStatus status = cluster.status();
         if (status.leader().map(LabMember::name).filter(name::equals).isPresent()) {
             return;
@@ -279,14 +279,14 @@ final class TestRoll {
     }
 
     /** A load that uses all members, as an application would. */
-    LoadSpec load(String prefix) {
+    public LoadSpec load(String prefix) {
         return load(
                 prefix,
                 cluster.members().stream().map(m -> URI.create(m.clientUrl())).toArray(URI[]::new));
     }
 
     /** A load that uses these endpoints. */
-    LoadSpec load(String prefix, URI... urls) {
+    public LoadSpec load(String prefix, URI... urls) {
         LoadSpec spec = LoadSpec.of(List.of(urls)).prefix(prefix);
         return cluster.pki()
                 .map(pki ->

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Hosts shared by the tests of one class; each test creates its own cluster on them. */
-final class TestSite {
-    static final EtcdVersion OLD = new EtcdVersion(3, 7, 1);
-    static final EtcdVersion NEW = new EtcdVersion(3, 6, 14);
+public final class TestSite {
+    public static final EtcdVersion OLD = new EtcdVersion(3, 7, 1);
+    public static final EtcdVersion NEW = new EtcdVersion(3, 6, 14);
 
     private final CacheDirectory cache = CacheDirectory.ofThisUser();
     private final ReleaseStore store = ReleaseStore.ofThisUser();
@@ -46,12 +46,12 @@ final class TestSite {
         this.hosts = LabHosts.up(docker, cache, name, specs, ProgressListener.SILENT);
     }
 
-    static TestSite up(String name, int count, HostOptions options)
+    public static TestSite up(String name, int count, HostOptions options)
             throws Failure, InterruptedException {
         return new TestSite(name, count, options);
     }
 
-    void down() throws Failure, InterruptedException {
+    public void down() throws Failure, InterruptedException {
         LabHosts.down(docker, cache, name, ProgressListener.SILENT);
     }
 
@@ -60,11 +60,11 @@ final class TestSite {
         Parallel.untilFailure(hosts.all(), LabHost::reset);
     }
 
-    LabHost host(String name) throws Failure {
+    public LabHost host(String name) throws Failure {
         return hosts.host(name);
     }
 
-    Release release(EtcdVersion version) throws Failure, InterruptedException {
+    public Release release(EtcdVersion version) throws Failure, InterruptedException {
         return store.get(version, ReleaseArch.current(), ProgressListener.SILENT);
     }
 
@@ -72,7 +72,7 @@ final class TestSite {
      * Creates a cluster on the first hosts, replacing any earlier one, and waits until the cluster
      * version matches the members'.
      */
-    TestRoll cluster(ClusterSpec spec) throws Failure, InterruptedException, IOException {
+    public TestRoll cluster(ClusterSpec spec) throws Failure, InterruptedException, IOException {
         List<LabHost> members = hosts.targets().subList(0, spec.hosts());
         for (LabHost host : members) {
             // Remove the leftovers of earlier tests.
@@ -95,7 +95,7 @@ final class TestSite {
     }
 
     /** Starts a second cluster, of a single member, beside that of {@link #cluster}. */
-    LabCluster otherCluster(String host, EtcdVersion version)
+    public LabCluster otherCluster(String host, EtcdVersion version)
             throws Failure, InterruptedException, IOException {
         Path folder =
                 Files.createDirectories(hosts.directory().path().resolve("cluster-" + ++clusters));
@@ -107,12 +107,12 @@ final class TestSite {
                 ProgressListener.SILENT);
     }
 
-    List<LabHost> hosts() {
+    public List<LabHost> hosts() {
         return hosts.targets();
     }
 
     /** Writes an inventory with connection settings only; Rappel discovers etcd on the hosts. */
-    Path inventory(List<LabHost> members, Path folder) throws IOException {
+    public Path inventory(List<LabHost> members, Path folder) throws IOException {
         StringBuilder text = new StringBuilder("etcd:\n  hosts:\n");
         for (LabHost host : members) {
             text.append("    ").append(host.name()).append(":\n");

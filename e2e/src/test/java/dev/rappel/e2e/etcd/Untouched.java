@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Fingerprints the processes, binaries and files that must not change. */
-final class Untouched {
+public final class Untouched {
     private static final String FINGERPRINT =
             """
             systemctl show -p MainPID -p NRestarts etcd
@@ -19,7 +19,7 @@ final class Untouched {
     private Untouched() {}
 
     /** Returns a fingerprint that stays equal as long as nothing is modified. */
-    static String of(List<LabHost> hosts) throws Failure, InterruptedException {
+    public static String of(List<LabHost> hosts) throws Failure, InterruptedException {
         StringBuilder all = new StringBuilder();
         for (LabHost host : hosts) {
             all.append(host.exec(FINGERPRINT).out());

@@ -1,8 +1,8 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.DeclaredOutput;
-import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import java.util.HashMap;
 import java.util.HashSet;

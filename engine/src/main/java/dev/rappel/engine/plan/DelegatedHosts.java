@@ -2,11 +2,11 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Playbook;
-import dev.rappel.engine.playbook.Task;
-import dev.rappel.engine.playbook.TemplatedValue;
-import dev.rappel.engine.playbook.UnknownDelegateDiagnostic;
+import dev.rappel.engine.playbook.check.UnknownDelegateDiagnostic;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;

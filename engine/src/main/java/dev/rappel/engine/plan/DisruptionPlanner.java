@@ -8,7 +8,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.ServiceStart;
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
 import java.util.List;
 import java.util.Optional;
 

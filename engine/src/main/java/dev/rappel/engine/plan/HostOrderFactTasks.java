@@ -1,9 +1,9 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.expr.Expression;
-import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Strategy;
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Strategy;
+import dev.rappel.engine.playbook.model.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 

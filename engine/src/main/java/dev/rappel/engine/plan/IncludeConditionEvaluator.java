@@ -1,9 +1,9 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.playbook.ConditionalInclude;
-import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.ConditionalInclude;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

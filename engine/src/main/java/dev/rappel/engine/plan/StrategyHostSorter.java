@@ -3,7 +3,7 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.EvaluationResult;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Strategy;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.DurationText;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.IncludeConditionEvaluator;
-import dev.rappel.engine.playbook.Play;
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;

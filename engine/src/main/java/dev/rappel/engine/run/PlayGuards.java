@@ -8,7 +8,7 @@ import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.RollbackAdvisor;
 import dev.rappel.engine.module.RollbackRecipe;
-import dev.rappel.engine.playbook.Play;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.List;

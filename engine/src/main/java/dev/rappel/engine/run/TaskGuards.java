@@ -6,7 +6,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.MemberFinder;
-import dev.rappel.engine.playbook.Task;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 

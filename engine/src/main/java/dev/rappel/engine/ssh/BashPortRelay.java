@@ -1,5 +1,9 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.ssh.shell.RemoteCommand;
+import dev.rappel.engine.ssh.shell.ShellEnvironmentReset;
+import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.SshConnection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

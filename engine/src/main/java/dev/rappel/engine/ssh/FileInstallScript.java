@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.HostFileDigest;
+import dev.rappel.engine.ssh.shell.ShellProcessId;
 
 /**
  * Scripts that atomically install a file on a host. Each takes $1 a marker that prefixes its status

@@ -5,6 +5,15 @@ import dev.rappel.engine.module.LocalFileDigest;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.ssh.shell.ProcessTree;
+import dev.rappel.engine.ssh.shell.RemoteCommand;
+import dev.rappel.engine.ssh.shell.RemoteShell;
+import dev.rappel.engine.ssh.shell.ScriptOutput;
+import dev.rappel.engine.ssh.shell.ShellProcessId;
+import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.PlatformThread;
+import dev.rappel.engine.ssh.transport.ShellQuoting;
+import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.io.ByteArrayInputStream;
@@ -226,7 +235,7 @@ final class FileUpload {
                     priority.awaitIdle();
                 }
                 if (left == 0
-                        && upload.content() instanceof FileContent.Local(var file, var sha256, _)
+                        && upload.content() instanceof FileContent.Local(var file, var sha256, var _)
                         && !LocalFileDigest.of(file).equals(sha256)) {
                     throw failed("the local file has changed since it was hashed")
                             .help("plan again");

@@ -1,6 +1,12 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.ssh.shell.OrphanedScript;
+import dev.rappel.engine.ssh.shell.RemoteCommand;
+import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.ConnectFailureExplainer;
+import dev.rappel.engine.ssh.transport.ShellQuoting;
+import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,9 @@ package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.ssh.shell.RemoteShell;
+import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;

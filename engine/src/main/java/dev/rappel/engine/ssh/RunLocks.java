@@ -1,5 +1,7 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.ssh.shell.SudoShell;
+import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;

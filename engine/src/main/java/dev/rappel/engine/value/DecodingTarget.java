@@ -37,7 +37,7 @@ sealed interface DecodingTarget {
                                 : (Object) number;
                 case Value.Decimal(double number, var _) -> number;
                 case Value.Bool(boolean truth, var _) -> truth;
-                case Value.Time(Duration duration, _) -> duration;
+                case Value.Time(Duration duration, var _) -> duration;
                 case Value.Text(String text) -> text;
                 default -> open;
             };

@@ -19,9 +19,9 @@ public final class UntypedDecoder {
     public static Value fromNode(YamlNode node, Function<YamlNode.Scalar, Value> scalars) {
         return switch (node) {
             case YamlNode.Scalar scalar -> scalars.apply(scalar);
-            case YamlNode.Sequence(List<YamlNode> items, _) ->
+            case YamlNode.Sequence(List<YamlNode> items, var _) ->
                     new Value.ListValue(items.stream().map(i -> fromNode(i, scalars)).toList());
-            case YamlNode.Mapping(List<YamlNode.Entry> entries, _) -> {
+            case YamlNode.Mapping(List<YamlNode.Entry> entries, var _) -> {
                 SequencedMap<String, Value> fields = new LinkedHashMap<>();
                 entries.forEach(e -> fields.put(e.key().text(), fromNode(e.value(), scalars)));
                 yield new Value.MapValue(fields);

@@ -35,9 +35,9 @@ public final class YamlNodes {
     public static Stream<YamlNode.Scalar> scalars(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar -> Stream.of(scalar);
-            case YamlNode.Sequence(List<YamlNode> items, _) ->
+            case YamlNode.Sequence(List<YamlNode> items, var _) ->
                     items.stream().flatMap(YamlNodes::scalars);
-            case YamlNode.Mapping(List<YamlNode.Entry> entries, _) ->
+            case YamlNode.Mapping(List<YamlNode.Entry> entries, var _) ->
                     entries.stream().flatMap(e -> scalars(e.value()));
         };
     }
@@ -53,10 +53,10 @@ public final class YamlNodes {
             case Value.Nothing _ ->
                     new YamlNode.Scalar("null", YamlNode.Style.PLAIN, secret, true, at);
             case Value.Text(String text) -> text(text, secret, at);
-            case Value.Int(_, String written) -> plain(written, secret, at);
-            case Value.Decimal(_, String written) -> plain(written, secret, at);
-            case Value.Bool(_, String written) -> plain(written, secret, at);
-            case Value.Time(_, String written) -> text(written, secret, at);
+            case Value.Int(var _, String written) -> plain(written, secret, at);
+            case Value.Decimal(var _, String written) -> plain(written, secret, at);
+            case Value.Bool(var _, String written) -> plain(written, secret, at);
+            case Value.Time(var _, String written) -> text(written, secret, at);
             case VersionNumber version -> text(version.written(), secret, at);
             case DataSize size -> text(size.written(), secret, at);
             case FileMode mode -> text(mode.written(), secret, at);

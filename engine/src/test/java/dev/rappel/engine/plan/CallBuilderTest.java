@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.playbook.TemplatedValue;
+import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;

@@ -2,6 +2,10 @@ package dev.rappel.engine.playbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.read.PlaybookContext;
+import dev.rappel.engine.playbook.read.PlaybookReader;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import java.io.IOException;

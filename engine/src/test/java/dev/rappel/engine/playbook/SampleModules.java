@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Modules that have one argument of each kind. */
-final class SampleModules {
+public final class SampleModules {
     private SampleModules() {}
 
     record RunArguments(
@@ -61,7 +61,7 @@ final class SampleModules {
         throw new IllegalStateException("only declared");
     }
 
-    static final Modules ALL =
+    public static final Modules ALL =
             Modules.from(
                     List.of(
                             new ModuleSource() {

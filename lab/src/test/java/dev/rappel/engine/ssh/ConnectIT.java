@@ -3,6 +3,15 @@ package dev.rappel.engine.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.ssh.config.LocalUserAndHost;
+import dev.rappel.engine.ssh.config.SshConfigQuery;
+import dev.rappel.engine.ssh.config.SshSettings;
+import dev.rappel.engine.ssh.config.SshTarget;
+import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
+import dev.rappel.engine.ssh.keys.SshAlgorithms;
+import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.ssh.transport.SshConnector;
+import dev.rappel.engine.ssh.transport.SshReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.lab.host.DockerCli;

@@ -1,0 +1,138 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.session.LoadedPlaybooks;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.terminal.DiagnosticsView;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.DelegatedHosts;
+import dev.rappel.engine.plan.MissingLocalFileCheck;
+import dev.rappel.engine.plan.OfflineTaskCheck;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.read.DocumentKind;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DiagnosticJson;
+import dev.rappel.engine.text.KnownSecrets;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Validates playbooks, inventories and variable files offline. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Validates playbooks, inventories and variable files without connecting to any host.",
+            "The type of each file is detected from its content. Inventory files are treated as if passed with -i."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:no errors", "64:usage error", "65:errors found"})
+public final class CheckCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            converter = PlaybookFinder.class,
+            description = "Files to check, or names of shipped playbooks.")
+    private List<Path> files = List.of();
+
+    @Mixin private PlaybookOptions options = new PlaybookOptions();
+
+    @Option(names = "--json", description = "Print JSON Lines on standard output.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
+        if (!loaded.problems().hasErrors()) {
+            // Only a warning: the run may happen on another machine that has the files.
+            loaded.request()
+                    .inventory()
+                    .ifPresent(i -> {
+                        MissingLocalFileCheck.missing(loaded.playbooks(), i)
+                                .forEach(d -> loaded.problems().add(d.asWarning()));
+                        checkOffline(loaded, i);
+                    });
+        }
+        return show(
+                loaded.problems(),
+                loaded.kinds(),
+                loaded.playbooks(),
+                loaded.request().inventory());
+    }
+
+    /** Runs the checks that planning performs before it connects. */
+    private static void checkOffline(LoadedPlaybooks loaded, Inventory inventory) {
+        DelegatedHosts _ = DelegatedHosts.of(loaded.playbooks(), inventory, loaded.problems());
+        KnownSecrets secrets = new KnownSecrets();
+        CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
+        OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory, secrets)
+                .forEach(loaded.problems()::add);
+    }
+
+    private int show(
+            DiagnosticCollector problems,
+            SequencedMap<Path, DocumentKind> kinds,
+            List<Playbook> playbooks,
+            Optional<Inventory> inventory) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) {
+            problems.sorted().forEach(d -> out.println(DiagnosticJson.line(d)));
+        } else {
+            DiagnosticsView.print(problems, spec.commandLine().getErr());
+        }
+        if (!problems.hasErrors() && !json) {
+            out.println("ok: " + summary(kinds, playbooks, inventory));
+        }
+        out.flush();
+        return (problems.hasErrors() ? ExitCode.INVALID : ExitCode.DONE).number();
+    }
+
+    private String summary(
+            SequencedMap<Path, DocumentKind> kinds,
+            List<Playbook> playbooks,
+            Optional<Inventory> inventory) {
+        List<String> parts = new ArrayList<>();
+        if (!playbooks.isEmpty()) {
+            parts.add(count(playbooks.stream().mapToInt(p -> p.plays().size()).sum(), "play"));
+            parts.add(count(playbooks.stream().mapToInt(Playbook::taskCount).sum(), "task"));
+        }
+        inventory.ifPresent(i ->
+                parts.add(
+                        playbooks.isEmpty()
+                                ? count(i.hosts().size(), "host")
+                                : count(
+                                        (int)
+                                                playbooks.stream()
+                                                        .flatMap(p -> p.plays().stream())
+                                                        .map(Play::hosts)
+                                                        .flatMap(List::stream)
+                                                        .distinct()
+                                                        .count(),
+                                        "host")));
+        boolean obvious =
+                kinds.size() == 1 && kinds.firstEntry().getValue() == DocumentKind.PLAYBOOK;
+        if (!obvious) {
+            kinds.forEach((file, kind) -> parts.add(file + " read as " + kind));
+        }
+        return String.join(", ", parts);
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,169 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.terminal.DiagnosticsView;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.inventory.AnsibleInventoryView;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.HostGroup;
+import dev.rappel.engine.inventory.HostLimit;
+import dev.rappel.engine.inventory.HostPattern;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.Failure;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Shows an inventory in the output formats of {@code ansible-inventory}. */
+@Command(
+        name = "inventory",
+        mixinStandardHelpOptions = true,
+        description = "Shows the hosts, groups and variables of an inventory.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:success", "64:usage error", "65:invalid inventory or pattern"})
+public final class InventoryCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = {"-i", "--inventory"},
+            required = true,
+            paramLabel = "INVENTORY",
+            description =
+                    "Inventory file, directory or comma-separated host list. Repeatable: later inventories are merged into earlier ones, and their variables take precedence.")
+    private List<String> sources = List.of();
+
+    @Option(
+            names = {"-l", "--limit"},
+            paramLabel = "PATTERN",
+            description = "Limit to hosts matching the pattern; @FILE reads one pattern per line.")
+    private @Nullable String limit;
+
+    @Option(
+            names = "--playbook-dir",
+            paramLabel = "DIR",
+            description = "Also read group_vars and host_vars from this directory.")
+    private @Nullable Path playbookDirectory;
+
+    @Option(names = "--vars", description = "With --graph, also show variables.")
+    private boolean vars;
+
+    @ArgGroup(multiplicity = "1")
+    private View view = new View();
+
+    /** The mutually exclusive output options. */
+    static final class View {
+        @Option(names = "--list", description = "Print the whole inventory as JSON.")
+        private boolean list;
+
+        @Option(
+                names = "--graph",
+                arity = "0..1",
+                fallbackValue = HostGroup.ALL,
+                paramLabel = "GROUP",
+                description = "Print the groups and hosts under GROUP (default: all) as a tree.")
+        private @Nullable String graph;
+
+        @Option(
+                names = "--host",
+                paramLabel = "NAME",
+                description = "Print the variables of one host as JSON.")
+        private @Nullable String host;
+
+        @Option(
+                names = "--list-hosts",
+                paramLabel = "PATTERN",
+                description = "Print the hosts matching a pattern, one per line.")
+        private @Nullable String pattern;
+    }
+
+    @Override
+    public Integer call() throws Failure {
+        if (vars && view.graph == null) {
+            throw new ParameterException(spec.commandLine(), "--vars requires --graph");
+        }
+        if (playbookDirectory != null && !Files.isDirectory(playbookDirectory)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--playbook-dir: no such directory `" + playbookDirectory + "`");
+        }
+        DiagnosticCollector problems = new DiagnosticCollector();
+        Inventory inventory = InventoryReader.read(sources, problems);
+        if (playbookDirectory != null) {
+            inventory = inventory.besidePlaybook(playbookDirectory, problems);
+        }
+        Optional<HostLimit> hostLimit =
+                limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
+        Collection<Host> hosts = hosts(inventory, hostLimit, problems);
+        DiagnosticsView.print(problems, spec.commandLine().getErr());
+        if (problems.hasErrors()) {
+            return ExitCode.INVALID.number();
+        }
+        show(inventory, hosts, spec.commandLine().getOut());
+        return ExitCode.DONE.number();
+    }
+
+    /** Selects hosts. An invalid inventory selects none, to avoid follow-on errors. */
+    private Collection<Host> hosts(
+            Inventory inventory, Optional<HostLimit> hostLimit, DiagnosticCollector problems) {
+        if (problems.hasErrors()) {
+            return List.of();
+        }
+        if (view.pattern == null && hostLimit.isEmpty()) {
+            return HostPattern.all().select(inventory, problems);
+        }
+        Optional<HostPattern> pattern =
+                view.pattern == null
+                        ? Optional.of(HostPattern.all())
+                        : HostPattern.parse(view.pattern, problems);
+        if (pattern.isEmpty()) {
+            return List.of();
+        }
+        return hostLimit.isPresent()
+                ? pattern.get().select(inventory, hostLimit.get(), problems)
+                : pattern.get().select(inventory, problems);
+    }
+
+    private void show(Inventory inventory, Collection<Host> hosts, PrintWriter out) throws Failure {
+        AnsibleInventoryView inventoryView = new AnsibleInventoryView(inventory);
+        if (view.pattern != null) {
+            hosts.forEach(host -> out.println(host.name()));
+        } else if (view.host != null) {
+            Optional<Host> host = inventory.host(view.host);
+            if (host.isEmpty()) {
+                throw unknown(
+                        "host", view.host, inventory.hosts().stream().map(Host::name).toList());
+            }
+            out.println(inventoryView.host(host.get()));
+        } else if (view.graph != null) {
+            Optional<HostGroup> group = inventory.group(view.graph);
+            if (group.isEmpty()) {
+                throw unknown(
+                        "group",
+                        view.graph,
+                        inventory.groups().stream().map(HostGroup::name).toList());
+            }
+            inventoryView.graph(group.get(), vars).forEach(out::println);
+        } else if (view.list) {
+            out.println(inventoryView.list(hosts));
+        }
+        out.flush();
+    }
+
+    private static Failure unknown(String what, String name, List<String> known) {
+        Failure failure = Failure.of(Failure.Kind.INVALID, "unknown " + what + " `" + name + "`");
+        return DidYouMean.question(name, known).map(failure::help).orElse(failure);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.engine.module.DeclaredArgument;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.ExclusiveArguments;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.value.TypeNames;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Prints the reference page of a module. */
+final class ModulePage {
+    private static final int MAX_WIDTH = 100;
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+
+    private final PrintWriter out;
+    private final int width;
+
+    ModulePage(PrintWriter out, int width) {
+        this.out = out;
+        this.width = Math.min(MAX_WIDTH, Math.max(40, width));
+    }
+
+    void list(Collection<ModuleSpec<?>> specs) {
+        int longest = specs.stream().mapToInt(s -> s.name().length()).max().orElse(0);
+        for (ModuleSpec<?> spec : specs) {
+            printWrapped(
+                    spec.name() + " ".repeat(longest - spec.name().length() + 2),
+                    summary(spec.doc()));
+        }
+    }
+
+    void describe(ModuleSpec<?> spec) {
+        out.println(spec.name());
+        out.println();
+        printWrapped("  ", spec.doc());
+        if (!spec.arguments().isEmpty()) {
+            printHeading("Arguments");
+            spec.arguments().forEach(a -> argument(spec, a));
+        }
+        spec.anyName()
+                .ifPresent(_ -> {
+                    out.println();
+                    printWrapped("  ", "Any other argument defines a value that the task sets.");
+                });
+        for (ExclusiveArguments choice : spec.choices()) {
+            out.println();
+            String names = String.join(", ", choice.names());
+            printWrapped(
+                    "  ", (choice.required() ? "Exactly" : "At most") + " one of: " + names + ".");
+        }
+        facts("Result, with `register`", all(spec));
+        facts("Facts", spec.facts());
+        if (!spec.example().isBlank()) {
+            printHeading("Example");
+            spec.example().stripTrailing().lines().forEach(l -> out.println("    " + l));
+        }
+        out.println();
+    }
+
+    private static List<DeclaredOutput> all(ModuleSpec<?> spec) {
+        List<DeclaredOutput> facts = new ArrayList<>(ModuleSpec.EVERY_RESULT);
+        facts.addAll(spec.result());
+        return facts;
+    }
+
+    private void argument(ModuleSpec<?> spec, DeclaredArgument argument) {
+        List<String> kind = new ArrayList<>();
+        kind.add(TypeNames.name(argument.type()));
+        if (argument.required()) {
+            kind.add("required");
+        }
+        argument.byDefault().ifPresent(d -> kind.add("default " + d));
+        switch (argument.meaning()) {
+            case VALUE -> {}
+            case CONDITION -> kind.add("each a condition");
+            case EXPRESSION -> kind.add("an expression");
+            case FILE -> kind.add("a file on the controller");
+            case TEMPLATE -> kind.add("a template on the controller");
+        }
+        if (spec.freeForm().filter(argument.name()::equals).isPresent()) {
+            kind.add("may be given free-form, after the module name");
+        }
+        printWrapped("  " + argument.name() + "  ", String.join("; ", kind));
+        printWrapped("      ", argument.doc());
+        argument.variable()
+                .ifPresent(
+                        v -> printWrapped("      ", "Defaults to the variable " + v + ", if set."));
+        argument.example().ifPresent(e -> printWrapped("      ", "Example: " + e));
+    }
+
+    private void facts(String title, List<DeclaredOutput> facts) {
+        if (facts.isEmpty()) {
+            return;
+        }
+        printHeading(title);
+        for (DeclaredOutput fact : facts) {
+            printWrapped("  " + fact.name() + "  ", TypeNames.name(fact.type()));
+            printWrapped("      ", fact.doc());
+        }
+    }
+
+    private void printHeading(String title) {
+        out.println();
+        out.println("  " + title);
+        out.println();
+    }
+
+    private static String summary(String doc) {
+        int end = doc.indexOf(". ");
+        return end < 0 ? doc.strip() : doc.substring(0, end + 1);
+    }
+
+    /** Prints a prefix followed by wrapped text with a hanging indent. */
+    private void printWrapped(String prefix, String text) {
+        StringBuilder line = new StringBuilder(prefix);
+        boolean empty = true;
+        for (String word : WHITESPACE.split(text.strip(), -1)) {
+            if (!empty && line.length() + 1 + word.length() > width) {
+                out.println(line);
+                line = new StringBuilder(" ".repeat(prefix.length()));
+                empty = true;
+            }
+            line.append(empty ? "" : " ").append(word);
+            empty = false;
+        }
+        out.println(line);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.Failure;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints the module reference, generated from the modules' declarations. */
+@Command(
+        name = "modules",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Lists the available modules, or describes the named ones.",
+            "Playbooks are validated against these same declarations."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:success", "64:unknown module"})
+public final class ModulesCommand implements Callable<Integer> {
+    private static final int WIDTH = 100;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..*",
+            description = "Modules to describe (default: list all modules).")
+    private List<String> names = List.of();
+
+    @Override
+    public Integer call() throws Failure {
+        Modules modules = Modules.installed();
+        PrintWriter out = spec.commandLine().getOut();
+        ModulePage page = new ModulePage(out, WIDTH);
+        if (names.isEmpty()) {
+            page.list(modules.all());
+        }
+        for (String name : names) {
+            page.describe(find(modules, name));
+        }
+        out.flush();
+        return ExitCode.DONE.number();
+    }
+
+    private static ModuleSpec<?> find(Modules modules, String name) throws Failure {
+        return modules.find(name)
+                .orElseThrow(() ->
+                        Failure.of(Failure.Kind.USAGE, "unknown module \"" + name + "\"")
+                                .help(
+                                        DidYouMean.question(name, modules.names())
+                                                .orElse("list them with rappel modules")));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.SavedPlan;
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanFile;
+import dev.rappel.engine.plan.PlanJson;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.report.PlanText;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Shows what a run would change, without changing anything. */
+@Command(
+        name = "plan",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Shows what a run of the playbooks would change, without changing anything.",
+            "The plan is saved for `rappel run`, which rejects it if the hosts or files have changed since."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            " 0:success",
+            " 2:with --detailed-exitcode: there are changes, or may be",
+            " 4:the plan is blocked",
+            " 7:a host is unreachable or refused the login",
+            "64:usage error",
+            "65:invalid input file"
+        })
+public final class PlanCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "PLAYBOOK",
+            arity = "1..*",
+            converter = PlaybookFinder.class,
+            description = "Playbook files, or names listed by `rappel playbooks`.")
+    private List<Path> files = List.of();
+
+    @Mixin private PlaybookOptions options = new PlaybookOptions();
+
+    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description =
+                    "File to save the plan to (default: plan-….json in the current directory).")
+    private @Nullable Path out;
+
+    @Option(names = "--no-save", description = "Do not save the plan.")
+    private boolean noSave;
+
+    @Option(
+            names = "--detailed-exitcode",
+            description =
+                    "Exit with 2 if there are changes or they can only be determined at run time, and with 0 if there are none.")
+    private boolean detailed;
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        KnownSecrets secrets = new KnownSecrets();
+        CommandOutput output =
+                new CommandOutput(
+                        spec.commandLine().getOut(),
+                        spec.commandLine().getErr(),
+                        connectionOptions.json(),
+                        secrets);
+        return output.reportingFailures(() -> call(output));
+    }
+
+    private int call(CommandOutput output) throws Failure, InterruptedException {
+        KnownSecrets secrets = output.secrets();
+        Optional<SavedPlan> old = SavedPlan.among(files);
+        if (old.isPresent()) {
+            throw Failure.of(Failure.Kind.USAGE, old.get().file() + " is already a plan")
+                    .help(
+                            "rappel run "
+                                    + old.get().file()
+                                    + "; or plan again: rappel plan "
+                                    + old.get().plan().asked().quotedArguments());
+        }
+        try (PlanCreation planning =
+                new PlanCreation(output, connectionOptions, connectionOptions.become())) {
+            return switch (planning.plan(files, options)) {
+                case PlanCreation.Result.Failed(ExitCode code) -> code.number();
+                case PlanCreation.Result.Created made -> {
+                    Optional<Path> saved = save(made.plan(), secrets);
+                    show(made, saved, output);
+                    yield code(made.plan(), detailed).number();
+                }
+            };
+        }
+    }
+
+    private Optional<Path> save(Plan plan, KnownSecrets secrets) throws Failure {
+        boolean shouldSave =
+                out != null || plan.changes() || plan.blocked() || hasDeferredTasks(plan);
+        if (noSave || !shouldSave) {
+            return Optional.empty();
+        }
+        Path file = out == null ? Path.of("plan-" + plan.id() + ".json") : out;
+        PlanFile.write(plan, file, secrets);
+        return Optional.of(file);
+    }
+
+    /** Whether the plan has tasks whose outcome is only known at run time. */
+    private static boolean hasDeferredTasks(Plan plan) {
+        return plan.outlooks().anyMatch(PlannedOutcome.Later.class::isInstance);
+    }
+
+    private void show(PlanCreation.Result.Created made, Optional<Path> saved, CommandOutput output) {
+        if (output.json()) {
+            output.line(new PlanJson(output.secrets()).write(made.plan()));
+            return;
+        }
+        PlanText text =
+                new PlanText(
+                        OutputCapabilities.out(output.secrets()),
+                        connectionOptions.verbose(),
+                        ZoneId.systemDefault());
+        output.text(text.lines(made.plan(), made.took()));
+        output.text(List.of(text.end(made.plan(), saved.map(Path::toString))));
+    }
+
+    static ExitCode code(Plan plan, boolean detailed) {
+        if (plan.blocked()) {
+            return ExitCode.REFUSED;
+        }
+        return detailed && (plan.changes() || hasDeferredTasks(plan))
+                ? ExitCode.CHANGES_PRESENT
+                : ExitCode.DONE;
+    }
+}

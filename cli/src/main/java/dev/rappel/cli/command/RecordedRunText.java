@@ -1,0 +1,68 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.report.RunSummaryText;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.TerminalCapabilities.Ink;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Formats the state of a recorded run.
+ *
+ * @param zone the time zone for timestamps
+ */
+record RecordedRunText(OutputSanitizer style, ZoneId zone) {
+    /** Creates a formatter for standard output in the system time zone. */
+    static RecordedRunText forStandardOutput(KnownSecrets secrets) {
+        return new RecordedRunText(OutputCapabilities.out(secrets), ZoneId.systemDefault());
+    }
+
+    List<String> lines(RunHistory.Entry entry) {
+        RecordedRun run = entry.run();
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                style.paint(Ink.BOLD, "run")
+                        + "  "
+                        + style.line(run.name() + "   journal " + entry.journal()));
+        lines.add("  " + style.line(run.plan().asked().line()));
+        lines.add(
+                "  "
+                        + style.line(
+                                "started "
+                                        + RecordedRun.time(run.began(), zone)
+                                        + " by "
+                                        + run.start().by()));
+        if (run.state() instanceof RecordedRun.State.Running) {
+            lines.add("");
+            lines.addAll(new RunSummaryText(style, Set.of()).hosts(run.hosts()));
+            lines.add("");
+            run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
+            lines.add(
+                    style.paint(Ink.BOLD, "Running.")
+                            + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
+        } else {
+            lines.addAll(new RunSummaryText(style, Set.of()).lines(run.summary(zone)));
+        }
+        return lines;
+    }
+
+    /** Formats the state of a run as one line. */
+    String line(RecordedRun run) {
+        String state =
+                switch (run.state()) {
+                    case RecordedRun.State.Running() -> "running";
+                    case RecordedRun.State.Killed() -> "interrupted";
+                    case RecordedRun.State.Ended(Optional<Failure> failure) ->
+                            failure.map(Failure::what).orElse("done");
+                };
+        return style.line(run.name() + "  " + run.plan().asked().line() + ": " + state);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.report.HtmlReport;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Writes the report of a run. */
+@Command(
+        name = "report",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Writes a single-file HTML report of the latest run, or of the named one:",
+            "what changed, when, how long each host was interrupted and what clients saw.",
+            "The report is built from the local journal; no host is contacted."
+        })
+public final class ReportCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "RUN",
+            arity = "0..1",
+            description = "A run name, or its last three characters.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "Output file (default: report-RUN.html in the current directory).")
+    private @Nullable Path out;
+
+    @Override
+    public Integer call() throws Failure {
+        RunHistory runs = RunHistory.ofThisUser();
+        RunHistory.Entry entry = name == null ? newest(runs) : runs.named(name);
+        Path file = out == null ? Path.of("report-" + entry.run().name() + ".html") : out;
+        try {
+            String page = HtmlReport.of(entry.run(), ZoneId.systemDefault());
+            if (!Files.exists(file)) {
+                // Owner-only, like the journal: the report contains diffs of configuration files.
+                Files.createFile(
+                        file,
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")));
+            }
+            Path _ = Files.writeString(file, page);
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot write the report to " + file)
+                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                    .help("choose another path with --out FILE")
+                    .cause(e);
+        }
+        spec.commandLine().getOut().println("report of " + entry.run().name() + ": " + file);
+        return ExitCode.DONE.number();
+    }
+
+    private static RunHistory.Entry newest(RunHistory runs) throws Failure {
+        List<RunHistory.Entry> recent = runs.recent();
+        if (recent.isEmpty()) {
+            throw Failure.of(Failure.Kind.REFUSED, "there is no run to report on")
+                    .why("no journals found in " + runs.directory());
+        }
+        return recent.getFirst();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.InventoryOptions;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.session.RunOptions;
+import dev.rappel.cli.session.SavedPlan;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Resumes a run that was stopped, failed or was killed. */
+@Command(
+        name = "resume",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Resumes the latest run if it did not finish, or the named run.",
+            "The hosts are observed again, and the remaining work is planned, shown and run after approval. Completed work is not repeated.",
+            "The exit codes are the same as for `rappel run`."
+        })
+public final class ResumeCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "RUN",
+            arity = "0..1",
+            description = "A run name, or its last three characters; see rappel status.")
+    private @Nullable String name;
+
+    @Option(
+            names = {"-e", "--extra-vars"},
+            paramLabel = "NAME=VALUE|@FILE",
+            description =
+                    "Variables in addition to those of the original run. Secrets must be passed again.")
+    private List<String> extra = List.of();
+
+    @Mixin private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
+
+    @Mixin private RunOptions runOptions = new RunOptions();
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
+    }
+
+    private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
+        RunHistory runs = RunHistory.ofThisUser();
+        RunHistory.Entry previous =
+                (name == null ? runs.unfinished() : Optional.of(runs.named(name)))
+                        .orElseThrow(() ->
+                                Failure.of(Failure.Kind.REFUSED, "there is no run to resume")
+                                        .why("the latest run with changes has finished")
+                                        .help(
+                                                "to resume another run: rappel resume RUN (rappel status lists them)"));
+        if (previous.run().state() instanceof RecordedRun.State.Running) {
+            throw Failure.of(Failure.Kind.LOCKED, previous.run().name() + " is still running")
+                    .why("it was started by " + previous.run().start().by())
+                    .help("follow it with: rappel status");
+        }
+        if (!connectionOptions.json()) {
+            run.output()
+                    .text(
+                            List.of(
+                                    "resuming "
+                                            + RecordedRunText.forStandardOutput(run.secrets())
+                                                    .line(previous.run()),
+                                    ""));
+        }
+        run.suggest(previous.run().next());
+        SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
+        PlaybookOptions extraOptions =
+                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty()));
+        return run.execute(
+                plan.playbooks(),
+                plan.options(extraOptions),
+                plan.plan().asked().become(),
+                Optional.of(previous.run()),
+                now -> requireSameServices(previous.run(), now, run));
+    }
+
+    private static void requireSameServices(RecordedRun previous, Plan now, PlanAndRun run)
+            throws Failure {
+        List<String> replacements = previous.replacements(now);
+        if (!replacements.isEmpty()) {
+            run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
+            throw Failure.of(Failure.Kind.STALE, previous.name() + " cannot be resumed")
+                    .why("the cluster has been replaced since that run; nothing was touched")
+                    .evidence(replacements);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.rappel.cli.command;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.io.PrintWriter;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Shows the state of a run, even if its terminal has been closed. */
+@Command(
+        name = "status",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Shows the state of the latest run, or of the named one, and lists earlier runs.",
+            "The state is read from the local journal; no host is contacted."
+        })
+public final class RunStatusCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "RUN",
+            arity = "0..1",
+            description = "A run name, or its last three characters.")
+    private @Nullable String name;
+
+    @Option(names = "--json", description = "Print one JSON object per run, newest first.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        if (json) {
+            CommandOutput output =
+                    new CommandOutput(
+                            spec.commandLine().getOut(),
+                            spec.commandLine().getErr(),
+                            true,
+                            new KnownSecrets());
+            return output.reportingFailures(() -> printJson(output));
+        }
+        return printText();
+    }
+
+    private int printJson(CommandOutput output) throws Failure {
+        RunHistory runs = RunHistory.ofThisUser();
+        EventJson events = new EventJson(output.secrets());
+        for (RunHistory.Entry entry : name == null ? runs.recent() : List.of(runs.named(name))) {
+            RecordedRun run = entry.run();
+            ObjectNode line = events.write(run.summary(ZoneId.systemDefault()));
+            line.put("event", "status")
+                    .put("well", run.isDone())
+                    .put("state", state(run))
+                    .put("journal", entry.journal().toString());
+            output.line(line);
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private static String state(RecordedRun run) {
+        return switch (run.state()) {
+            case RecordedRun.State.Running _ -> "running";
+            case RecordedRun.State.Killed _ -> "interrupted";
+            case RecordedRun.State.Ended ended -> ended.failure().isEmpty() ? "done" : "failed";
+        };
+    }
+
+    private int printText() throws Failure {
+        RunHistory runs = RunHistory.ofThisUser();
+        PrintWriter out = spec.commandLine().getOut();
+        // Journals contain no secrets.
+        RecordedRunText text = RecordedRunText.forStandardOutput(new KnownSecrets());
+        if (name != null) {
+            text.lines(runs.named(name)).forEach(out::println);
+            return ExitCode.DONE.number();
+        }
+        List<RunHistory.Entry> recent = runs.recent();
+        if (recent.isEmpty()) {
+            out.println("No runs found in " + runs.directory() + ".");
+            return ExitCode.DONE.number();
+        }
+        text.lines(recent.getFirst()).forEach(out::println);
+        if (recent.size() > 1) {
+            out.println();
+            out.println("earlier runs:");
+            recent.stream().skip(1).forEach(entry -> out.println("  " + text.line(entry.run())));
+        }
+        return ExitCode.DONE.number();
+    }
+}

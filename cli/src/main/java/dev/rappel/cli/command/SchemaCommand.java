@@ -1,0 +1,30 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.playbook.read.PlaybookSchema;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Prints the JSON Schema of playbooks. */
+@Command(
+        name = "schema",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints the JSON Schema of playbooks, for completion and validation in editors.",
+            "For the YAML language server, save it to a file and reference it in the playbook's first line: # yaml-language-server: $schema=FILE"
+        })
+public final class SchemaCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(PlaybookSchema.of(Modules.installed()).toPrettyString());
+        out.flush();
+        return ExitCode.DONE.number();
+    }
+}

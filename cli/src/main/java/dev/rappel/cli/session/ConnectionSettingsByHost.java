@@ -1,0 +1,232 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.inventory.ConnectionSettings;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.JinjaRenderer;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.plan.DelegatedHosts;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.PlayNames;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.ssh.config.SshTarget;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/** The connection settings of each host, resolved from its variables in its play. */
+final class ConnectionSettingsByHost {
+    private final SequencedMap<String, ConnectionSettings> used = new LinkedHashMap<>();
+    private final SequencedMap<String, ConnectionSettings> possibleDelegates =
+            new LinkedHashMap<>();
+
+    private ConnectionSettingsByHost() {}
+
+    /**
+     * @param problems receives errors in the settings of hosts that a play targets
+     */
+    static ConnectionSettingsByHost of(
+            LoadedPlaybooks loaded,
+            Inventory inventory,
+            KnownSecrets secrets,
+            DiagnosticCollector problems)
+            throws Failure {
+        ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
+        for (Playbook playbook : loaded.playbooks()) {
+            for (Play play : playbook.plays()) {
+                // Extra variables are saved with the plan even if the play has no hosts, so mask
+                // them now.
+                loaded.extra().variables().values().stream()
+                        .filter(v -> play.names().secrets().contains(v.name()))
+                        .forEach(v -> SecretTexts.maskAll(v.value(), secrets::add));
+                for (String name : play.hosts()) {
+                    Optional<Host> host = inventory.host(name);
+                    if (host.isPresent()) {
+                        settings.use(
+                                name,
+                                inPlay(host.get(), play, inventory, loaded, secrets, problems));
+                    }
+                }
+            }
+        }
+        settings.addDelegates(loaded, inventory, secrets, problems);
+        return settings;
+    }
+
+    /** Adds hosts that no play targets but that tasks are delegated to. */
+    private void addDelegates(
+            LoadedPlaybooks loaded,
+            Inventory inventory,
+            KnownSecrets secrets,
+            DiagnosticCollector problems) {
+        DelegatedHosts delegates = DelegatedHosts.of(loaded.playbooks(), inventory, problems);
+        delegates
+                .hosts()
+                .forEach((name, play) ->
+                        inventory
+                                .host(name)
+                                .filter(host -> !used.containsKey(host.name()))
+                                .ifPresent(host ->
+                                        used.put(
+                                                name,
+                                                inPlay(
+                                                        host, play, inventory, loaded, secrets,
+                                                        problems))));
+        for (Host host : inventory.hosts()) {
+            if (!used.containsKey(host.name())) {
+                registerSecrets(inventory.vars(host), secrets);
+                delegates
+                        .open()
+                        .ifPresent(play ->
+                                addPossibleDelegate(host, play, inventory, loaded, secrets));
+            }
+        }
+    }
+
+    /**
+     * Adds a host that may become a delegate at run time, unless its connection settings are
+     * invalid.
+     */
+    private void addPossibleDelegate(
+            Host host,
+            Play play,
+            Inventory inventory,
+            LoadedPlaybooks loaded,
+            KnownSecrets secrets) {
+        DiagnosticCollector own = new DiagnosticCollector();
+        ConnectionSettings connection = inPlay(host, play, inventory, loaded, secrets, own);
+        // Partially resolved settings could point at the wrong machine.
+        if (!own.hasErrors()) {
+            possibleDelegates.put(host.name(), connection);
+        }
+    }
+
+    /** Resolves the connection settings of inventory hosts without a playbook. */
+    static ConnectionSettingsByHost of(
+            List<Host> hosts,
+            Inventory inventory,
+            VariableLayers.Layer extra,
+            KnownSecrets secrets,
+            DiagnosticCollector problems) {
+        ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
+        for (Host host : hosts) {
+            VariableLayers vars = inventory.vars(host).with(extra);
+            registerSecrets(vars, secrets);
+            settings.used.put(host.name(), of(host, vars, inventory, secrets, problems));
+        }
+        return settings;
+    }
+
+    private void use(String name, ConnectionSettings connection) throws Failure {
+        ConnectionSettings before = used.putIfAbsent(name, connection);
+        if (before != null && !before.equals(connection)) {
+            throw Failure.of(
+                            Failure.Kind.INVALID,
+                            "host " + name + " has different connection settings in two plays")
+                    .why("a run uses one connection to each host")
+                    .help(
+                            "set the connection variables in the inventory, or run the plays one"
+                                    + " at a time");
+        }
+    }
+
+    private static ConnectionSettings inPlay(
+            Host host,
+            Play play,
+            Inventory inventory,
+            LoadedPlaybooks loaded,
+            KnownSecrets secrets,
+            DiagnosticCollector problems) {
+        boolean own = play.hosts().contains(host.name());
+        PlayNames known = own ? play.names() : play.names().with(host);
+        VariableLayers vars = known.vars(host).with(loaded.extra());
+        registerSecrets(vars, secrets);
+        NameBindings names =
+                known.bindings(host, List.of(), _ -> new NameBindings.Absent(), secrets::add);
+        known.secrets().forEach(names::find);
+        List<InventoryVariable> rendered = new ArrayList<>();
+        for (Map.Entry<String, VariableLayers.Definition> entry : vars.all().entrySet()) {
+            InventoryVariable variable = entry.getValue().variable();
+            if (entry.getKey().startsWith("ansible_")
+                    && isTemplate(variable.value())
+                    && names.find(entry.getKey()) instanceof NameBindings.Known(Value value)) {
+                rendered.add(new InventoryVariable(variable.name(), value, variable.span()));
+            }
+        }
+        VariableLayers.Layer layer =
+                VariableLayers.Layer.of(
+                        new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), rendered);
+        registerSecrets(VariableLayers.empty().with(layer), secrets);
+        return of(host, vars.with(layer), inventory, secrets, problems);
+    }
+
+    private static ConnectionSettings of(
+            Host host,
+            VariableLayers vars,
+            Inventory inventory,
+            KnownSecrets secrets,
+            DiagnosticCollector problems) {
+        ConnectionSettings connection =
+                ConnectionSettings.of(
+                        host, vars, new JinjaRenderer(inventory, host, vars), problems);
+        Stream.of(connection.password(), connection.becomePassword())
+                .flatMap(Optional::stream)
+                .forEach(password -> SecretTexts.maskSecrets(password, secrets::add));
+        return connection;
+    }
+
+    private static boolean isTemplate(Value value) {
+        Value bare = value instanceof Value.Secret secret ? secret.reveal() : value;
+        return bare instanceof Value.Text(String text) && text.contains("{{");
+    }
+
+    private static void registerSecrets(VariableLayers vars, KnownSecrets secrets) {
+        vars.layers()
+                .forEach(l ->
+                        l.variables()
+                                .values()
+                                .forEach(v -> SecretTexts.maskSecrets(v.value(), secrets::add)));
+    }
+
+    /** Returns the settings of every host that the run may connect to, by name. */
+    Map<String, ConnectionSettings> all() {
+        Map<String, ConnectionSettings> all = new LinkedHashMap<>(used);
+        all.putAll(possibleDelegates);
+        return all;
+    }
+
+    /** Returns the names of the hosts that plays target or that tasks are delegated to. */
+    List<String> used() {
+        return List.copyOf(used.keySet());
+    }
+
+    /** Returns each host's address and credentials. */
+    List<SshTarget> targets(EnteredPasswords entered) {
+        List<SshTarget> targets = new ArrayList<>();
+        all().forEach((name, c) ->
+                targets.add(
+                        new SshTarget(
+                                name,
+                                c.address(),
+                                c.port(),
+                                c.user(),
+                                c.keyFile(),
+                                c.password().or(entered::login),
+                                c.becomePassword().or(entered::become),
+                                c.arguments(),
+                                c.timeout())));
+        return targets;
+    }
+}

@@ -1,0 +1,180 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.TerminalQuestions;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.inventory.ConnectionSettings;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.LearnedValues;
+import dev.rappel.engine.plan.MissingLocalFileCheck;
+import dev.rappel.engine.plan.OfflineTaskCheck;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.ResumeState;
+import dev.rappel.engine.ssh.HostConnections;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * Creates a plan for both {@code plan} and {@code run}: reads the files, reports all errors,
+ * connects to the hosts and observes them.
+ */
+public final class PlanCreation implements AutoCloseable {
+    private static final String ID_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+
+    private final CommandOutput output;
+    private final ConnectingCommandOptions connectionOptions;
+    private final boolean become;
+    private final Optional<RecordedRun> resumed;
+    private Optional<PlaybookSession> site = Optional.empty();
+
+    /** The outcome of planning. */
+    public sealed interface Result {
+        /**
+         * The plan and the session that produced it.
+         *
+         * @param printsMessages whether a run would print messages even if it changes nothing
+         * @param coversAllHosts whether the plan covers all hosts, with none skipped as unreachable
+         */
+        record Created(
+                Plan plan,
+                LearnedValues learnedValues,
+                boolean printsMessages,
+                PlaybookSession session,
+                Duration took,
+                boolean coversAllHosts)
+                implements Result {}
+
+        /** Planning failed, and the reasons have been printed. */
+        record Failed(ExitCode code) implements Result {}
+    }
+
+    /**
+     * @param become whether tasks run as root by default
+     */
+    public PlanCreation(CommandOutput output, ConnectingCommandOptions connectionOptions, boolean become) {
+        this(output, connectionOptions, become, Optional.empty());
+    }
+
+    /**
+     * @param resumed the run that the plan resumes
+     */
+    public PlanCreation(
+            CommandOutput output,
+            ConnectingCommandOptions connectionOptions,
+            boolean become,
+            Optional<RecordedRun> resumed) {
+        this.resumed = resumed;
+        this.output = output;
+        this.connectionOptions = connectionOptions;
+        this.become = become;
+    }
+
+    public Result plan(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
+        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
+        if (!loaded.problems().hasErrors()) {
+            loaded.misplaced().forEach(loaded.problems()::add);
+        }
+        return plan(loaded, options.toRequest(files, become), false);
+    }
+
+    /** Observes the reachable hosts and reports the unreachable ones. */
+    public Result planReachable(LoadedPlaybooks loaded, PlanRequest request) throws Failure, InterruptedException {
+        return plan(loaded, request, true);
+    }
+
+    private Result plan(LoadedPlaybooks loaded, PlanRequest request, boolean allowPartial)
+            throws Failure, InterruptedException {
+        DiagnosticCollector problems = loaded.problems();
+        Optional<Inventory> inventory = loaded.request().inventory();
+        if (problems.hasErrors()) {
+            output.problems(problems);
+            return new Result.Failed(ExitCode.INVALID);
+        }
+        if (inventory.isEmpty()) {
+            throw Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no hosts")
+                    .help("pass one with -i INVENTORY");
+        }
+        MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get()).forEach(problems::add);
+        KnownSecrets secrets = output.secrets();
+        ConnectionSettingsByHost connections =
+                ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, problems);
+        Map<String, ConnectionSettings> all = connections.all();
+        CallResolver calls =
+                new CallResolver(
+                        loaded.request().modules(),
+                        all,
+                        become,
+                        secrets,
+                        loaded.playbooks(),
+                        resumed.map(run -> run.missed().changes()).orElse(Set.of()),
+                        resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
+        if (!problems.hasErrors()) {
+            OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
+                    .forEach(problems::add);
+        }
+        output.problems(problems);
+        if (problems.hasErrors()) {
+            return new Result.Failed(ExitCode.INVALID);
+        }
+        // Prompt only after validation, so that the user does not enter a password in vain.
+        EnteredPasswords passwords = connectionOptions.passwords();
+        passwords.hide(secrets);
+        PlaybookSession opened =
+                new PlaybookSession(
+                        loaded,
+                        inventory.get(),
+                        connections.used(),
+                        calls,
+                        HostConnections.open(
+                                connections.targets(passwords), TerminalQuestions.passphrases()),
+                        secrets,
+                        connectionOptions.forks());
+        site = Optional.of(opened);
+        SequencedMap<String, Failure> unreachable = opened.connect();
+        if (!unreachable.isEmpty()) {
+            boolean continues = opened.canContinueWithout(unreachable.keySet());
+            output.unreachable(unreachable, opened.hosts().size(), continues);
+            if (!continues && (!allowPartial || unreachable.size() == opened.hosts().size())) {
+                return new Result.Failed(ExitCode.UNREACHABLE);
+            }
+            opened = opened.without(unreachable.keySet());
+        }
+        long start = System.nanoTime();
+        PlaybookSession.Planned planned =
+                opened.plan(newId(), request, List.copyOf(unreachable.keySet()));
+        return new Result.Created(
+                planned.plan(),
+                planned.learnedValues(),
+                planned.printsMessages(),
+                opened,
+                Duration.ofNanos(System.nanoTime() - start),
+                unreachable.isEmpty());
+    }
+
+    /** Generates a three-character ID without easily confused letters and digits. */
+    static String newId() {
+        SecureRandom random = new SecureRandom();
+        StringBuilder id = new StringBuilder();
+        while (id.length() < 3) {
+            id.append(ID_ALPHABET.charAt(random.nextInt(ID_ALPHABET.length())));
+        }
+        return id.toString();
+    }
+
+    @Override
+    public void close() {
+        site.ifPresent(PlaybookSession::close);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.plan.LocalFileDigestCache;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.text.SourceText;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Hashes the local files that a plan depends on. */
+final class PlanInputHashes {
+    private final LocalFileDigestCache digests = new LocalFileDigestCache();
+    private final SortedMap<String, String> hashes = new TreeMap<>();
+
+    private PlanInputHashes() {}
+
+    static List<Plan.FileHash> of(
+            LoadedPlaybooks loaded, Inventory inventory, List<PlayPlan> plays) {
+        PlanInputHashes files = new PlanInputHashes();
+        loaded.kinds().sequencedKeySet().forEach(files::add);
+        inventory.hosts().forEach(h -> files.add(h.declared()));
+        inventory.groups().forEach(g -> files.add(inventory.vars(g)));
+        for (Playbook playbook : loaded.playbooks()) {
+            for (Play play : playbook.plays()) {
+                files.add(play.span());
+                play.hosts().stream()
+                        .flatMap(h -> inventory.host(h).stream())
+                        .forEach(h -> files.add(play.names().vars(h)));
+                for (Task task : play.tasks()) {
+                    files.add(task.span());
+                    task.vars().forEach(files::add);
+                }
+            }
+        }
+        plays.stream()
+                .flatMap(p -> p.tasks().stream())
+                .flatMap(t -> t.outlooks().stream())
+                .flatMap(o -> o.turns().stream())
+                .forEach(files::add);
+        return files.hashes.entrySet().stream()
+                .map(e -> new Plan.FileHash(e.getKey(), e.getValue()))
+                .toList();
+    }
+
+    private void add(VariableLayers vars) {
+        vars.layers().forEach(this::add);
+    }
+
+    private void add(VariableLayers.Layer layer) {
+        layer.variables().values().forEach(v -> add(v.span()));
+    }
+
+    private void add(PlannedOutcome outcome) {
+        if (outcome instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
+            for (Act act : acts) {
+                for (Step step : act.steps()) {
+                    if (step instanceof Step.Put(var upload)
+                            && upload.content() instanceof FileContent.Local local) {
+                        hashes.put(
+                                local.file().toAbsolutePath().normalize().toString(),
+                                local.sha256());
+                    }
+                }
+            }
+        }
+    }
+
+    /** Adds the source file of a span. Text from the command line has none. */
+    private void add(SourceSpan span) {
+        SourceText source = span.source();
+        try {
+            add(Path.of(source.name()));
+        } catch (InvalidPathException e) {
+            // Not a valid path, so there is no file to hash.
+            return;
+        }
+    }
+
+    private void add(Path file) {
+        Path absolute = file.toAbsolutePath().normalize();
+        if (!hashes.containsKey(absolute.toString()) && Files.isRegularFile(absolute)) {
+            hashes.put(absolute.toString(), digests.file(absolute).sha256());
+        }
+    }
+}

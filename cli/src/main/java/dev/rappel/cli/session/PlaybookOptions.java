@@ -1,0 +1,96 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.playbook.model.TagSelection;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that select hosts, variables and tasks, shared by all commands that read playbooks. */
+public final class PlaybookOptions {
+    @Mixin private InventoryOptions hosts = new InventoryOptions();
+
+    @Option(
+            names = {"-t", "--tags"},
+            paramLabel = "TAG,…",
+            description = "Run only tasks with these tags.")
+    private List<String> tags = new ArrayList<>();
+
+    @Option(
+            names = "--skip-tags",
+            paramLabel = "TAG,…",
+            description = "Skip tasks with these tags.")
+    private List<String> skipTags = new ArrayList<>();
+
+    /** Returns options that select all tasks on the given hosts. */
+    public static PlaybookOptions of(InventoryOptions hosts) {
+        PlaybookOptions options = new PlaybookOptions();
+        options.hosts = hosts;
+        return options;
+    }
+
+    /** Returns the options that a plan was created with. */
+    static PlaybookOptions of(PlanRequest request) {
+        PlaybookOptions options =
+                of(new InventoryOptions(request.inventories(), request.extra(), request.limit()));
+        options.tags = List.copyOf(request.tags());
+        options.skipTags = List.copyOf(request.skipTags());
+        return options;
+    }
+
+    InventoryOptions hosts() {
+        return hosts;
+    }
+
+    TagSelection selection() {
+        return new TagSelection(splitTags(tags), splitTags(skipTags));
+    }
+
+    /** Whether no option other than {@code -e} is set. A saved plan fixes all the others. */
+    boolean onlyExtra() {
+        return hosts.inventories().isEmpty()
+                && hosts.limit().isEmpty()
+                && tags.isEmpty()
+                && skipTags.isEmpty();
+    }
+
+    public PlanRequest toRequest(List<Path> playbooks, boolean become) {
+        return new PlanRequest(
+                playbooks.stream().map(Path::toString).toList(),
+                hosts.inventories(),
+                hosts.limit(),
+                hosts.extra().stream().map(PlaybookOptions::withAbsolutePath).toList(),
+                tags,
+                skipTags,
+                become);
+    }
+
+    /**
+     * Makes the path in {@code @FILE} absolute, since a saved plan may be run from another
+     * directory.
+     */
+    private static String withAbsolutePath(String extra) {
+        return mapFileArgument(extra, file -> Path.of(file).toAbsolutePath().normalize().toString());
+    }
+
+    /** Maps the path of an {@code @FILE} argument, and returns any other argument unchanged. */
+    static String mapFileArgument(String argument, UnaryOperator<String> file) {
+        String text = argument.strip();
+        return text.startsWith("@") ? "@" + file.apply(text.substring(1).strip()) : argument;
+    }
+
+    private static Set<String> splitTags(List<String> options) {
+        return options.stream()
+                .flatMap(o -> Arrays.stream(o.split(",")))
+                .map(String::strip)
+                .filter(w -> !w.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+}

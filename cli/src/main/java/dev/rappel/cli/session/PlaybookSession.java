@@ -1,0 +1,157 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.Session;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.IdentityProbe;
+import dev.rappel.engine.plan.LearnedValues;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.StrategyHostSorter;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.ssh.HostConnections;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * The playbooks, inventory and connections of one command.
+ *
+ * @param hosts the names of the hosts to operate on
+ */
+public record PlaybookSession(
+        LoadedPlaybooks loaded,
+        Inventory inventory,
+        List<String> hosts,
+        CallResolver calls,
+        HostConnections connections,
+        KnownSecrets secrets,
+        int forks)
+        implements AutoCloseable {
+    public PlaybookSession {
+        hosts = List.copyOf(hosts);
+    }
+
+    /** Returns a session without the given hosts that shares this one's connections. */
+    PlaybookSession without(Collection<String> excluded) {
+        List<Playbook> remaining =
+                loaded.playbooks().stream()
+                        .map(b ->
+                                new Playbook(
+                                        b.name(),
+                                        b.plays().stream().map(p -> p.without(excluded)).toList()))
+                        .toList();
+        return new PlaybookSession(
+                new LoadedPlaybooks(
+                        loaded.request(), loaded.kinds(), remaining, loaded.problems()),
+                inventory,
+                hosts.stream().filter(h -> !excluded.contains(h)).toList(),
+                calls,
+                connections,
+                secrets,
+                forks);
+    }
+
+    /**
+     * Whether every play that targets any of these hosts ignores unreachable hosts and has other
+     * hosts left.
+     */
+    boolean canContinueWithout(Collection<String> excluded) {
+        List<Play> affected =
+                loaded.playbooks().stream()
+                        .flatMap(b -> b.plays().stream())
+                        .filter(p -> !Collections.disjoint(p.hosts(), excluded))
+                        .toList();
+        return affected.stream()
+                        .allMatch(p ->
+                                p.ignoreUnreachable() && !p.without(excluded).hosts().isEmpty())
+                && excluded.stream()
+                        .allMatch(h -> affected.stream().anyMatch(p -> p.hosts().contains(h)));
+    }
+
+    /** A plan and the values learned on each host while planning. */
+    record Planned(Plan plan, LearnedValues learnedValues, boolean printsMessages) {}
+
+    /** Connects to all hosts, and returns the failure for each unreachable one. */
+    SequencedMap<String, Failure> connect() throws InterruptedException {
+        List<Optional<Failure>> failures = new Parallel(forks).each(hosts, this::connect);
+        SequencedMap<String, Failure> byHost = new LinkedHashMap<>();
+        for (int i = 0; i < hosts.size(); i++) {
+            String host = hosts.get(i);
+            failures.get(i).ifPresent(f -> byHost.put(host, f));
+        }
+        return byHost;
+    }
+
+    private Optional<Failure> connect(String host) throws InterruptedException {
+        try {
+            // Connect with each required privilege, so that sudo failures are also reported for all
+            // hosts up
+            // front.
+            Set<RunAs> needed = rights(host);
+            for (RunAs runAs : needed.isEmpty() ? Set.of(RunAs.LOGIN) : needed) {
+                connections.to(host, runAs);
+            }
+            return Optional.empty();
+        } catch (Failure failure) {
+            // If sudo fails only for some tasks, the plan reports it on those tasks.
+            return Optional.of(failure).filter(f -> f.kind() == Failure.Kind.UNREACHABLE);
+        }
+    }
+
+    private Set<RunAs> rights(String name) {
+        Set<RunAs> all = new LinkedHashSet<>();
+        inventory
+                .host(name)
+                .ifPresent(host ->
+                        loaded.playbooks().stream()
+                                .flatMap(p -> p.plays().stream())
+                                .filter(p -> p.hosts().contains(name))
+                                .forEach(p -> all.addAll(calls.rights(p, host))));
+        return all;
+    }
+
+    /**
+     * @param unreachable the hosts that were skipped as unreachable
+     */
+    Planned plan(String id, PlanRequest request, List<String> unreachable)
+            throws Failure, InterruptedException {
+        Instant createdAt = Instant.now();
+        Session.Planned planned =
+                engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable);
+        List<PlayPlan> plays = planned.plays();
+        return new Planned(
+                new Plan(
+                        id,
+                        createdAt,
+                        request,
+                        PlanInputHashes.of(loaded, inventory, plays),
+                        plays,
+                        new IdentityProbe(inventory, calls, connections).of(plays, forks),
+                        calls.resumeState(),
+                        false),
+                planned.values(),
+                planned.speaks());
+    }
+
+    Session engine() {
+        return new Session(inventory, calls, connections, forks);
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+}

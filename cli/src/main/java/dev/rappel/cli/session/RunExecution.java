@@ -1,0 +1,129 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.DebugLog;
+import dev.rappel.cli.terminal.LiveRunView;
+import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.cli.terminal.SignalHandling;
+import dev.rappel.cli.terminal.TerminalPrompter;
+import dev.rappel.cli.terminal.TerminalQuestions;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.event.Journal;
+import dev.rappel.engine.report.PlainRunView;
+import dev.rappel.engine.run.PlanRunner;
+import dev.rappel.engine.run.Prompter;
+import dev.rappel.engine.run.RunSettings;
+import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Executes a run with its journal, debug log and view. */
+public final class RunExecution {
+    private final CommandOutput output;
+    private final boolean verbose;
+    private final SignalHandling signals;
+    private final Duration reconnect;
+
+    public RunExecution(
+            CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect) {
+        this.output = output;
+        this.verbose = verbose;
+        this.signals = signals;
+        this.reconnect = reconnect;
+    }
+
+    public Event.RunEnded run(PlanCreation.Result.Created made) throws Failure {
+        KnownSecrets secrets = output.secrets();
+        Path directory = StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
+        // The view needs the runner for background status, but must be created first.
+        List<PlanRunner> running = new CopyOnWriteArrayList<>();
+        Optional<LiveRunView> live =
+                output.json()
+                        ? Optional.empty()
+                        : LiveRunView.open(
+                                OutputCapabilities.out(secrets),
+                                verbose,
+                                () -> besides(running),
+                                plainListener());
+        try (DebugLog _ = DebugLog.open(directory.resolve("debug.log"), secrets);
+                Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
+            PlanRunner runner = runner(made, directory, journal, live);
+            running.add(runner);
+            signals.trackUnfinished(runner::unfinishedChanges);
+            return runner.run(made.plan(), made.session().loaded().playbooks());
+        } finally {
+            signals.trackUnfinished(List::of);
+            live.ifPresent(LiveRunView::close);
+        }
+    }
+
+    private static Map<String, String> besides(List<PlanRunner> running) {
+        return running.isEmpty() ? Map.of() : running.getFirst().backgroundStatus();
+    }
+
+    private PlanRunner runner(
+            PlanCreation.Result.Created made,
+            Path directory,
+            Journal journal,
+            Optional<LiveRunView> live) {
+        PlaybookSession session = made.session();
+        String name = directory.getFileName().toString();
+        Prompter prompter =
+                output.json()
+                        ? Prompter.NON_INTERACTIVE
+                        : TerminalQuestions.terminal()
+                                .<Prompter>map(console ->
+                                        new TerminalPrompter(console, output.out(), live))
+                                .orElse(Prompter.NON_INTERACTIVE);
+        return session.engine()
+                .runner(
+                        journal,
+                        live.<EventListener>map(l -> l).orElseGet(this::plainListener),
+                        new RunSettings(
+                                name,
+                                lockHolder(name),
+                                session.forks(),
+                                TimeSource.SYSTEM,
+                                prompter,
+                                output.secrets(),
+                                reconnect));
+    }
+
+    private EventListener plainListener() {
+        if (output.json()) {
+            EventJson json = new EventJson(output.secrets());
+            return event -> output.line(json.write(event));
+        }
+        return new PlainRunView(OutputCapabilities.out(output.secrets()), verbose, output.out());
+    }
+
+    private static String localHostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "this machine";
+        }
+    }
+
+    /** Describes this run as a lock holder, for other runs that find a host locked. */
+    private static String lockHolder(String run) {
+        return System.getProperty("user.name")
+                + " on "
+                + localHostName()
+                + ", run "
+                + run
+                + ", process "
+                + ProcessHandle.current().pid();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The current user's runs that have a journal.
+ *
+ * @param directory contains one directory per run, named so that they sort by time
+ */
+public record RunHistory(Path directory) {
+    private static final int MAX_RECENT = 5;
+
+    /** A run and the path of its journal. */
+    public record Entry(Path journal, RecordedRun run) {}
+
+    public static RunHistory ofThisUser() {
+        return new RunHistory(StateDirectory.ofThisUser().runs());
+    }
+
+    /** Returns the most recent runs whose journals are readable. */
+    public List<Entry> recent() throws Failure {
+        List<Entry> recent = new ArrayList<>();
+        for (Path run : newestFirst()) {
+            if (recent.size() == MAX_RECENT) {
+                break;
+            }
+            try {
+                readEntry(run).ifPresent(recent::add);
+            } catch (Failure unreadable) {
+                // A corrupt journal is reported only when its run is requested by name.
+            }
+        }
+        return recent;
+    }
+
+    /**
+     * Returns the latest run with changes, if it did not finish. Later read-only runs are ignored.
+     */
+    public Optional<Entry> unfinished() throws Failure {
+        for (Path folder : newestFirst()) {
+            Optional<Entry> found = readEntry(folder);
+            if (found.isPresent() && found.get().run().plan().changes()) {
+                return found.filter(entry -> !entry.run().isDone());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * @param name the run name or a suffix of it, such as the three-character plan ID
+     */
+    public Entry named(String name) throws Failure {
+        List<Path> all = newestFirst();
+        for (Path run : all) {
+            Optional<Entry> found = name(run).endsWith(name) ? readEntry(run) : Optional.empty();
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        String newest =
+                all.stream()
+                        .limit(MAX_RECENT)
+                        .map(RunHistory::name)
+                        .collect(Collectors.joining(", "));
+        throw Failure.of(Failure.Kind.REFUSED, "there is no run " + name)
+                .why("no journal with that name in " + directory)
+                .help(newest.isEmpty() ? "" : "recent runs: " + newest);
+    }
+
+    private static Optional<Entry> readEntry(Path run) throws Failure {
+        Path journal = run.resolve("journal.jsonl");
+        return Files.exists(journal)
+                ? RecordedRun.read(journal).map(read -> new Entry(journal, read))
+                : Optional.empty();
+    }
+
+    private static String name(Path run) {
+        return String.valueOf(run.getFileName());
+    }
+
+    private List<Path> newestFirst() throws Failure {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> runs = Files.list(directory)) {
+            return runs.sorted(Comparator.reverseOrder()).toList();
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot list the runs in " + directory)
+                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                    .cause(e);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanDifference;
+import dev.rappel.engine.plan.PlanFile;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A plan loaded from a file in order to run it. */
+public record SavedPlan(Path file, Plan plan) {
+    private static final int MAX_LINES = 20;
+
+    /** Returns the saved plan among the arguments, or empty if they are all playbooks. */
+    public static Optional<SavedPlan> among(List<Path> files) throws Failure {
+        for (Path file : files) {
+            Optional<Plan> plan = PlanFile.read(file);
+            if (plan.isPresent()) {
+                if (files.size() > 1) {
+                    throw Failure.of(
+                                    Failure.Kind.USAGE,
+                                    file
+                                            + " is a saved plan; it cannot be run together with"
+                                            + " other files")
+                            .help("rappel run " + file);
+                }
+                return Optional.of(new SavedPlan(file, plan.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the options for reading the plan's input files again.
+     *
+     * @param given the options on the current command line
+     */
+    public PlaybookOptions options(PlaybookOptions given) throws Failure {
+        if (!given.onlyExtra()) {
+            throw Failure.of(
+                            Failure.Kind.USAGE,
+                            "hosts and tasks cannot be selected for a saved plan")
+                    .why("-i, -l, -t and --skip-tags apply when the plan is created")
+                    .help("rappel run " + file + ", or plan again");
+        }
+        rejectPipes();
+        List<String> extra = new ArrayList<>();
+        for (String saved : plan.asked().extra()) {
+            if (!saved.contains(SecretMasker.MASK)) {
+                extra.add(behindAt(saved));
+            } else if (given.hosts().extra().isEmpty()) {
+                throw Failure.of(
+                                Failure.Kind.REFUSED,
+                                "the plan was created with a secret, which is not saved in the plan")
+                        .why("-e " + saved)
+                        .help("pass it again with -e");
+            }
+        }
+        extra.addAll(given.hosts().extra());
+        PlanRequest request = plan.asked();
+        return PlaybookOptions.of(
+                new PlanRequest(
+                        request.playbooks().stream().map(this::resolvePath).toList(),
+                        request.inventories().stream().map(this::resolvePath).toList(),
+                        request.limit().map(this::behindAt),
+                        extra,
+                        request.tags(),
+                        request.skipTags(),
+                        request.become()));
+    }
+
+    /**
+     * Rejects a plan that was read from process substitution: its {@code /dev/fd} path may now
+     * refer to something else.
+     */
+    private void rejectPipes() throws Failure {
+        Optional<String> pipe =
+                Stream.concat(plan.asked().inventories().stream(), plan.asked().extra().stream())
+                        .filter(input -> input.matches("@?/dev/fd/[0-9]+"))
+                        .findFirst();
+        if (pipe.isPresent()) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            "the plan was created from a command's output, which is no longer available")
+                    .why(pipe.get() + " existed only while that command ran")
+                    .help("write the output to a file, and plan again with that file");
+        }
+    }
+
+    public List<Path> playbooks() {
+        return plan.asked().playbooks().stream().map(this::resolvePath).map(Path::of).toList();
+    }
+
+    private String behindAt(String argument) {
+        return PlaybookOptions.mapFileArgument(argument, this::resolvePath);
+    }
+
+    /**
+     * Returns the path as given if it exists, otherwise the absolute path recorded in the plan. A
+     * plan may be run from another directory.
+     */
+    private String resolvePath(String input) {
+        if (Files.exists(Path.of(input))) {
+            return input;
+        }
+        return plan.files().stream()
+                .map(Plan.FileHash::path)
+                .filter(path -> Path.of(path).endsWith(Path.of(input).normalize()))
+                .findFirst()
+                .map(path ->
+                        Files.exists(Path.of(path)) ? path : shipped(Path.of(path)).orElse(path))
+                .orElse(input);
+    }
+
+    /**
+     * Returns this installation's copy of a playbook that was shipped with a since-removed
+     * installation.
+     */
+    private static Optional<String> shipped(Path file) {
+        Path directory = file.getParent();
+        return directory != null && directory.endsWith("playbooks")
+                ? ShippedFiles.installed()
+                        .playbook(String.valueOf(file.getFileName()))
+                        .map(Path::toString)
+                : Optional.empty();
+    }
+
+    /**
+     * @throws Failure of kind STALE if a run would now differ from the saved plan
+     */
+    public void check(Plan now, KnownSecrets secrets) throws Failure {
+        List<String> differences = PlanDifference.of(plan, now, secrets);
+        if (!differences.isEmpty()) {
+            List<String> shown = new ArrayList<>(differences.stream().limit(MAX_LINES).toList());
+            if (differences.size() > MAX_LINES) {
+                shown.add("… and " + (differences.size() - MAX_LINES) + " more");
+            }
+            throw Failure.of(Failure.Kind.STALE, file + " is out of date")
+                    .why("hosts or files have changed since it was created; nothing was touched")
+                    .evidence(shown);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The directory for state that outlives a run. Run directories are readable only by their owner.
+ */
+record StateDirectory(Path directory) {
+    private static final DateTimeFormatter NAME =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** Uses {@code $RAPPEL_STATE} if set, otherwise the XDG state directory. */
+    static StateDirectory of(Map<String, String> environment, String home) {
+        Optional<String> configured =
+                Optional.ofNullable(environment.get("RAPPEL_STATE")).filter(s -> !s.isBlank());
+        Optional<Path> xdg =
+                Optional.ofNullable(environment.get("XDG_STATE_HOME"))
+                        .filter(s -> s.startsWith("/"))
+                        .map(s -> Path.of(s).resolve("rappel"));
+        return new StateDirectory(
+                configured
+                        .map(Path::of)
+                        .or(() -> xdg)
+                        .orElse(Path.of(home, ".local", "state", "rappel")));
+    }
+
+    static StateDirectory ofThisUser() {
+        return of(System.getenv(), System.getProperty("user.home"));
+    }
+
+    Path runs() {
+        return directory.resolve("runs");
+    }
+
+    /**
+     * Creates the directory for a run, with a name that sorts by time, such as {@code
+     * 20261121-100211-7K3}.
+     */
+    Path newRun(Instant now, String plan) throws Failure {
+        Path runDirectory = runs().resolve(NAME.format(now) + "-" + plan);
+        try {
+            Files.createDirectories(runs());
+            Files.createDirectory(
+                    runDirectory,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+            return runDirectory;
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot create " + runDirectory)
+                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                    .help("choose another directory with RAPPEL_STATE=DIR")
+                    .cause(e);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.rappel.cli.terminal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.report.FailureText;
+import dev.rappel.engine.report.NextCommandText;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DiagnosticJson;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+
+/**
+ * The output streams of a command. In text mode, results go to standard output and problems to
+ * standard error; in JSON mode, both go to standard output as JSON Lines.
+ *
+ * @param json whether to print JSON
+ * @param secrets the values to mask
+ */
+public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecrets secrets) {
+
+    public void problems(DiagnosticCollector problems) {
+        if (json) {
+            for (Diagnostic diagnostic : problems.sorted()) {
+                out.println(secrets.mask(DiagnosticJson.line(diagnostic)));
+            }
+            out.flush();
+        } else {
+            DiagnosticsView.print(problems, err);
+        }
+    }
+
+    /**
+     * Reports unreachable hosts, before any host has been changed.
+     *
+     * @param continues whether the command continues without them
+     */
+    public void unreachable(SequencedMap<String, Failure> failures, int hosts, boolean continues) {
+        if (json) {
+            EventJson events = new EventJson(secrets);
+            failures.forEach((host, failure) ->
+                    line(events.write(new Event.HostLost(Instant.now(), host, failure))));
+            return;
+        }
+        new FailureText(OutputCapabilities.err(secrets)).together(failures).forEach(err::println);
+        err.println(
+                "rappel: "
+                        + failures.size()
+                        + " of "
+                        + hosts
+                        + (hosts == 1 ? " host" : " hosts")
+                        + " unreachable; "
+                        + (continues ? "continuing with the rest" : "nothing was changed"));
+        err.flush();
+    }
+
+    /** The body of a command, which returns its exit code. */
+    public interface Work {
+        int run() throws Failure, InterruptedException;
+    }
+
+    /**
+     * Runs the command. With {@code --json}, a failure is also printed to standard output as an
+     * event.
+     */
+    public int reportingFailures(Work work) throws Failure, InterruptedException {
+        return reportingFailures(work, List::of);
+    }
+
+    /**
+     * @param next the commands to suggest if the command fails
+     */
+    public int reportingFailures(Work work, Supplier<List<NextCommand>> next) throws Failure, InterruptedException {
+        try {
+            return work.run();
+        } catch (Failure failure) {
+            if (json) {
+                ObjectNode line = JsonNodeFactory.instance.objectNode().put("event", "failed");
+                EventJson events = new EventJson(secrets);
+                line.set("failure", events.failure(failure));
+                line.set("next", events.commands(next.get()));
+                line(line);
+            }
+            throw secrets.mask(NextCommandText.appendTo(failure, next.get()));
+        }
+    }
+
+    public void line(JsonNode node) {
+        out.println(node);
+        out.flush();
+    }
+
+    public void text(Iterable<String> lines) {
+        lines.forEach(out::println);
+        out.flush();
+    }
+}

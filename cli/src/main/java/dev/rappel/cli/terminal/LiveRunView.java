@@ -1,0 +1,236 @@
+package dev.rappel.cli.terminal;
+
+import dev.rappel.cli.progress.LiveLines;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.report.EventText;
+import dev.rappel.engine.report.OutputSanitizer;
+import java.io.IOError;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.Display;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shows a run on a terminal. Past events scroll by above a live area that lists running tasks,
+ * waits and background activity. If the terminal fails, for example because it was closed, the
+ * remaining events are printed as plain lines.
+ */
+public final class LiveRunView implements EventListener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveRunView.class);
+    private static final Duration TICK = Duration.ofMillis(100);
+    private static final int MAX_LINES = 12;
+
+    /**
+     * A terminal that accepts no output for this long is considered frozen, for example by Ctrl-S.
+     */
+    private static final Duration FREEZE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A task in progress on one host. */
+    private static final class RunningTask {
+        private final long since = System.nanoTime();
+        private String detail = "";
+    }
+
+    private final Terminal terminal;
+    private final Display display;
+    private final EventText text;
+    private final OutputSanitizer style;
+    private final Supplier<Map<String, String>> backgroundStatus;
+    private final SequencedMap<Event.TaskPlace, RunningTask> running = new LinkedHashMap<>();
+    private final EventListener fallback;
+    private final Thread ticker;
+    private boolean paused;
+    private boolean terminalFailed;
+
+    /** Creates a view on the given terminal. */
+    LiveRunView(
+            Terminal terminal,
+            OutputSanitizer style,
+            boolean verbose,
+            Supplier<Map<String, String>> backgroundStatus,
+            EventListener fallback) {
+        this.terminal = terminal;
+        this.display = new Display(terminal, false);
+        this.text = new EventText(style, verbose);
+        this.style = style;
+        this.backgroundStatus = backgroundStatus;
+        this.fallback = fallback;
+        // A platform thread: a virtual thread would pin its carrier on a frozen terminal.
+        this.ticker =
+                Thread.ofPlatform().daemon().name("live view").start(this::tickUntilInterrupted);
+    }
+
+    /**
+     * Opens a view on standard output, or returns empty if that is not a capable terminal.
+     *
+     * @param backgroundStatus supplies a status line for each background activity, by name
+     * @param fallback receives the remaining events if the terminal fails
+     */
+    public static Optional<LiveRunView> open(
+            OutputSanitizer style,
+            boolean verbose,
+            Supplier<Map<String, String>> backgroundStatus,
+            EventListener fallback) {
+        if (TerminalQuestions.terminal().isEmpty() || OutputCapabilities.isDumb()) {
+            return Optional.empty();
+        }
+        try {
+            // Leave Ctrl-C to the command's own handler, which stops the run at a safe point.
+            Terminal terminal =
+                    TerminalBuilder.builder()
+                            .system(true)
+                            .dumb(false)
+                            .systemOutput(TerminalBuilder.SystemOutput.SysOut)
+                            .nativeSignals(false)
+                            .build();
+            return Optional.of(
+                    new LiveRunView(terminal, style, verbose, backgroundStatus, fallback));
+        } catch (IOException | IllegalStateException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public synchronized void on(Event event) {
+        switch (event) {
+            case Event.TaskStarted(var _, Event.TaskPlace place) -> running.put(place, new RunningTask());
+            case Event.Progress(var _, Event.TaskPlace place, String what) ->
+                    running.computeIfAbsent(place, _ -> new RunningTask()).detail = what;
+            case Event.ActStarted e ->
+                    running.computeIfAbsent(e.place(), _ -> new RunningTask()).detail = e.act().line();
+            case Event.TaskEnded e -> running.remove(e.place());
+            case Event.TaskFailed e -> running.remove(e.place());
+            case Event.RunEnded _ -> running.clear();
+            default -> {}
+        }
+        if (!terminalFailed) {
+            List<String> lines = text.lines(event);
+            tryDraw(() -> {
+                if (!lines.isEmpty()) {
+                    show(List.of());
+                    lines.forEach(terminal.writer()::println);
+                    terminal.flush();
+                    display.reset();
+                }
+                draw();
+            });
+        }
+        if (terminalFailed) {
+            fallback.on(event);
+        }
+    }
+
+    @Override
+    public Duration drainTimeout() {
+        return FREEZE_TIMEOUT;
+    }
+
+    /** Runs a drawing action. A failure disables the view but does not affect the run. */
+    private void tryDraw(Runnable action) {
+        if (terminalFailed) {
+            return;
+        }
+        try {
+            action.run();
+        } catch (RuntimeException | IOError e) {
+            LOG.debug("cannot write to the terminal", e);
+            terminalFailed = true;
+        }
+    }
+
+    private void draw() {
+        if (paused) {
+            return;
+        }
+        List<String> lines = new ArrayList<>();
+        long now = System.nanoTime();
+        int maxLines = Math.max(1, Math.min(MAX_LINES, terminal.getSize().getRows() - 3));
+        running.forEach((place, task) -> {
+            if (lines.size() < maxLines) {
+                lines.add(
+                        style.text(" ▸ ")
+                                + style.line(
+                                        place.host()
+                                                + "  "
+                                                + place.title()
+                                                + (task.detail.isEmpty() ? "" : ": " + task.detail))
+                                + "  "
+                                + OutputSanitizer.time(Duration.ofNanos(now - task.since)));
+            }
+        });
+        if (running.size() > maxLines) {
+            lines.add(style.text("   … and " + (running.size() - maxLines) + " more"));
+        }
+        backgroundStatus
+                .get()
+                .forEach((name, line) -> lines.add("   " + style.line(name + "  " + line)));
+        show(lines);
+    }
+
+    private void show(List<String> lines) {
+        LiveLines.show(terminal, display, lines);
+    }
+
+    private synchronized void tick() {
+        if (!running.isEmpty()) {
+            tryDraw(this::draw);
+        }
+    }
+
+    private void tickUntilInterrupted() {
+        try {
+            while (true) {
+                Thread.sleep(TICK);
+                tick();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Clears the live area and stops drawing until {@link #resume}. */
+    synchronized void pause() {
+        tryDraw(() -> show(List.of()));
+        paused = true;
+    }
+
+    synchronized void resume() {
+        paused = false;
+        tryDraw(() -> {
+            display.reset();
+            draw();
+        });
+    }
+
+    /**
+     * Clears the live area and leaves past events on the screen. A frozen terminal is left as it
+     * is.
+     */
+    @Override
+    public void close() {
+        ticker.interrupt();
+        TimedWrite.attempt(this::closeTerminal);
+    }
+
+    private synchronized void closeTerminal() {
+        paused = true;
+        tryDraw(() -> show(List.of()));
+        try {
+            terminal.close();
+        } catch (IOException | RuntimeException | IOError e) {
+            // Safe to ignore: all output has already been written.
+            return;
+        }
+    }
+}

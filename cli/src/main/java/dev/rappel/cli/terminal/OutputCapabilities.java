@@ -1,0 +1,42 @@
+package dev.rappel.cli.terminal;
+
+import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.TerminalCapabilities;
+import java.nio.charset.Charset;
+import picocli.CommandLine.Help.Ansi;
+
+/** The capabilities of standard output and standard error. */
+public final class OutputCapabilities {
+    private static final int WIDTH = 100;
+    private static final String FORCE = "CLICOLOR_FORCE";
+
+    private OutputCapabilities() {}
+
+    public static OutputSanitizer out(KnownSecrets secrets) {
+        return new OutputSanitizer(detect("stdout.encoding"), secrets);
+    }
+
+    public static OutputSanitizer err(KnownSecrets secrets) {
+        return new OutputSanitizer(err(), secrets);
+    }
+
+    static TerminalCapabilities err() {
+        return detect("stderr.encoding");
+    }
+
+    /**
+     * Detects colour support by the usual conventions: NO_COLOR, CLICOLOR_FORCE and a terminal that
+     * is not dumb.
+     */
+    private static TerminalCapabilities detect(String encoding) {
+        Charset charset = Charset.forName(System.getProperty(encoding, "UTF-8"));
+        boolean colour = Ansi.AUTO.enabled() && (!isDumb() || System.getenv(FORCE) != null);
+        return new TerminalCapabilities(colour, charset, WIDTH);
+    }
+
+    /** Whether the terminal lacks cursor control. */
+    static boolean isDumb() {
+        return "dumb".equals(System.getenv("TERM"));
+    }
+}

@@ -1,0 +1,127 @@
+package dev.rappel.cli.terminal;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.jline.utils.Signals;
+
+/**
+ * Handles SIGINT, SIGTERM and SIGHUP. The first stop request interrupts the command, which then
+ * stops at a safe point. The second exits immediately and lists unfinished changes. SIGHUP (a
+ * closed terminal) also interrupts the command, but does not count as a stop request.
+ */
+public final class SignalHandling {
+    private static final int TERMINATED = 143;
+
+    private final Thread command;
+    private final IntConsumer halt;
+    private final AtomicInteger stopRequests = new AtomicInteger();
+    private final AtomicBoolean interrupted = new AtomicBoolean();
+    private volatile CompletableFuture<Void> listening = CompletableFuture.completedFuture(null);
+    private volatile boolean terminated;
+    private volatile Supplier<List<String>> unfinished = List::of;
+
+    /**
+     * @param halt exits the process immediately with the given code
+     */
+    SignalHandling(Thread command, IntConsumer halt) {
+        this.command = command;
+        this.halt = halt;
+    }
+
+    /** Installs the signal handlers for a command running on the given thread. */
+    public static SignalHandling of(Thread command) {
+        SignalHandling signals = new SignalHandling(command, Runtime.getRuntime()::halt);
+        // In the background, because JLine takes longer to register its first handler than argument
+        // parsing
+        // takes. An earlier signal simply kills the process, which has not changed anything yet.
+        signals.listening =
+                CompletableFuture.runAsync(
+                        signals::listen,
+                        task -> Thread.ofPlatform().daemon().name("signals").start(task));
+        return signals;
+    }
+
+    private void listen() {
+        Object _ = Signals.register("INT", this::requestStop);
+        Object _ = Signals.register("TERM", this::terminate);
+        Object _ = Signals.register("HUP", this::hangUp);
+    }
+
+    /** Returns an instance that installs no handlers. */
+    public static SignalHandling none() {
+        return new SignalHandling(Thread.currentThread(), Runtime.getRuntime()::halt);
+    }
+
+    /**
+     * Sets the source of unfinished changes, and waits until the handlers are installed so that no
+     * change starts before then.
+     *
+     * @param unfinished supplies one line per change that was started but neither finished nor
+     *     rolled back
+     */
+    public void trackUnfinished(Supplier<List<String>> unfinished) {
+        listening.join();
+        this.unfinished = unfinished;
+    }
+
+    /** Returns the command's exit code, with 143 instead of 130 if it was stopped by SIGTERM. */
+    public int code(int code) {
+        return terminated && code == ExitCode.INTERRUPTED.number() ? TERMINATED : code;
+    }
+
+    void terminate() {
+        terminated = terminated || stopRequests.get() == 0;
+        requestStop();
+    }
+
+    /** Stops at a safe point. A closed terminal never causes an immediate exit. */
+    void hangUp() {
+        interrupt();
+    }
+
+    /** Interrupts only once: a second interrupt could abort the command's cleanup. */
+    private void interrupt() {
+        if (interrupted.compareAndSet(false, true)) {
+            command.interrupt();
+        }
+    }
+
+    void requestStop() {
+        if (stopRequests.incrementAndGet() == 1) {
+            interrupt();
+            return;
+        }
+        int code = ExitCode.INTERRUPTED.number();
+        try {
+            code = reportAbort();
+        } finally {
+            halt.accept(code);
+        }
+    }
+
+    private int reportAbort() {
+        List<String> changes = unfinished.get();
+        StringBuilder text = new StringBuilder("\nrappel: aborted\n");
+        if (!changes.isEmpty()) {
+            text.append("  why:  started but neither finished nor rolled back:\n");
+            changes.forEach(line -> text.append("        ").append(line).append('\n'));
+            text.append(
+                            "  help: commands may still be running on these hosts; check them, then run again:")
+                    .append(" rappel observes each host before changing it\n");
+        }
+        TimedWrite.attempt(() -> {
+            System.err.print(text);
+            System.err.flush();
+        });
+        return (changes.isEmpty() ? ExitCode.INTERRUPTED : ExitCode.NEEDS_A_PERSON).number();
+    }
+
+    /** Implemented by the root command, which installs the signal handlers. */
+    public interface Source {
+        SignalHandling signals();
+    }
+}

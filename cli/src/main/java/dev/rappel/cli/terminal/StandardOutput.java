@@ -1,0 +1,48 @@
+package dev.rappel.cli.terminal;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Standard output that remembers a write error. */
+public final class StandardOutput extends OutputStream {
+    private final OutputStream out = new FileOutputStream(FileDescriptor.out);
+    private @Nullable IOException writeError;
+
+    /** Returns a writer in the encoding of standard output. */
+    public PrintWriter writer() {
+        Charset charset = Charset.forName(System.getProperty("stdout.encoding", "UTF-8"));
+        return new PrintWriter(new OutputStreamWriter(this, charset), true);
+    }
+
+    @Override
+    public void write(int b) throws IOException {
+        write(new byte[] {(byte) b}, 0, 1);
+    }
+
+    @Override
+    public synchronized void write(byte[] bytes, int from, int count) throws IOException {
+        if (writeError != null) {
+            throw writeError;
+        }
+        try {
+            out.write(bytes, from, count);
+        } catch (IOException e) {
+            writeError = e;
+            throw e;
+        }
+    }
+
+    /** Returns the message of the write error, if any. A broken pipe is not an error. */
+    public synchronized Optional<String> errorMessage() {
+        return Optional.ofNullable(writeError)
+                .map(e -> String.valueOf(e.getMessage()))
+                .filter(why -> !why.contains("Broken pipe"));
+    }
+}

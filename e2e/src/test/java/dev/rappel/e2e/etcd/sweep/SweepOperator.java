@@ -1,0 +1,99 @@
+package dev.rappel.e2e.etcd.sweep;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.rappel.e2e.etcd.FaultMoment;
+import dev.rappel.e2e.etcd.FaultedRun;
+import dev.rappel.engine.module.Act;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Runs Rappel with {@code --json} in one trial, and reads the next commands that it offers. */
+final class SweepOperator {
+    private final Path folder;
+
+    /** A command that has ended. */
+    record Outcome(List<String> arguments, int exit, List<JsonNode> events) {
+        Stream<JsonNode> all(String event) {
+            return events.stream().filter(one -> FaultMoment.is(one, event));
+        }
+
+        /** Whether an act has begun that modifies a host. */
+        boolean changedHosts() {
+            return all("act_started")
+                    .anyMatch(event ->
+                            Act.Kind.valueOf(
+                                            event.at("/act/kind").asText().toUpperCase(Locale.ROOT))
+                                    .changes());
+        }
+
+        /** The arguments of the next command with this purpose. */
+        Optional<List<String>> next(SweepMove purpose) {
+            return events.isEmpty()
+                    ? Optional.empty()
+                    : events.getLast()
+                            .path("next")
+                            .valueStream()
+                            .filter(command ->
+                                    command.path("purpose").asText().equals(purpose.word()))
+                            .findFirst()
+                            .map(command ->
+                                    command.path("arguments")
+                                            .valueStream()
+                                            .map(JsonNode::asText)
+                                            .toList());
+        }
+
+        @Override
+        public String toString() {
+            JsonNode last = events.isEmpty() ? MissingNode.getInstance() : events.getLast();
+            JsonNode failure = last.path("failure");
+            return "`rappel %s` exited with %d: %s"
+                    .formatted(
+                            String.join(" ", arguments),
+                            exit,
+                            failure.isObject()
+                                    ? failure.path("what").asText()
+                                            + "; "
+                                            + failure.path("why").asText()
+                                    : last);
+        }
+    }
+
+    SweepOperator(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Starts a command, and approves its plan if it has one to approve. */
+    FaultedRun start(List<String> arguments) throws IOException {
+        List<String> all = new ArrayList<>(arguments);
+        if (Set.of("run", "resume").contains(arguments.getFirst())) {
+            all.add("--yes");
+        }
+        return FaultedRun.start(
+                folder, folder.resolve("sweep-state"), folder.resolve("errors.txt"), all);
+    }
+
+    Outcome finish(List<String> arguments, FaultedRun run) throws InterruptedException {
+        int exit = run.end();
+        return new Outcome(arguments, exit, run.events());
+    }
+
+    Outcome run(List<String> arguments) throws IOException, InterruptedException {
+        return finish(arguments, start(arguments));
+    }
+
+    /** Asks for the status of a run that was killed. */
+    Outcome status(Outcome killed) throws IOException, InterruptedException {
+        return run(
+                List.of(
+                        "status",
+                        killed.all("run_started").findFirst().orElseThrow().path("run").asText()));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.rappel.e2e.etcd.sweep;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.e2e.etcd.FaultMoment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A moment at which the sweep interrupts a run. It names no host, because the order of hosts
+ * follows the leader.
+ *
+ * @param event {@code act_started} or {@code act_ended}
+ * @param act identifies the act within the playbook, on any host and in any run
+ * @param host 1 for the first host on which the act occurs, and so on
+ */
+record SweepPoint(String event, String act, int host) {
+    /** Names events as points. It numbers the hosts across all runs on one cluster. */
+    static final class Namer {
+        /** Host numbers, versions, times and ids, which differ between runs. */
+        private static final Pattern VARYING = Pattern.compile("\\p{XDigit}*\\d[\\p{XDigit}.]*");
+
+        private final Map<String, List<String>> hostsByAct = new HashMap<>();
+
+        SweepPoint pointOf(JsonNode event) {
+            String act =
+                    "%d.%d.%d %s%s [%s]: %s"
+                            .formatted(
+                                    event.path("play").asInt(),
+                                    event.path("task").asInt(),
+                                    event.path("turn").asInt(),
+                                    event.path("title").asText(),
+                                    event.path("remedy").asBoolean() ? " (remedy)" : "",
+                                    event.at("/act/kind").asText(),
+                                    VARYING.matcher(
+                                                    event.at("/act/subject").asText()
+                                                            + " "
+                                                            + event.at("/act/description")
+                                                                    .asText()
+                                                                    .lines()
+                                                                    .findFirst()
+                                                                    .orElse(""))
+                                            .replaceAll("#")
+                                            .strip());
+            String host = event.path("host").asText();
+            List<String> hosts = hostsByAct.computeIfAbsent(act, _ -> new ArrayList<>());
+            if (!hosts.contains(host)) {
+                hosts.add(host);
+            }
+            return new SweepPoint(event.path("event").asText(), act, hosts.indexOf(host) + 1);
+        }
+    }
+
+    /**
+     * The points of a run on the first and the last host of each act, in the order in which they
+     * occur.
+     */
+    static List<SweepPoint> of(List<JsonNode> events) {
+        List<SweepPoint> all =
+                events.stream()
+                        .filter(SweepPoint::isPoint)
+                        .map(new Namer()::pointOf)
+                        .distinct()
+                        .toList();
+        Map<String, Integer> lastHost =
+                all.stream()
+                        .collect(Collectors.toMap(SweepPoint::act, SweepPoint::host, Math::max));
+        return all.stream()
+                .filter(point -> point.host() == 1 || point.host() == lastHost.get(point.act()))
+                .toList();
+    }
+
+    static boolean isPoint(JsonNode event) {
+        return FaultMoment.is(event, "act_started") || FaultMoment.is(event, "act_ended");
+    }
+
+    @Override
+    public String toString() {
+        return "%s %s, host %d".formatted(event, act, host);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.rappel.engine.playbook.check;
+
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ModuleUseErrorCode;
+import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.value.EmbeddedPosition;
+import dev.rappel.engine.value.YamlNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Detects Ansible's {@code a=1 b=2} argument syntax in a module's free-form string. */
+public final class KeyValueArgumentCheck {
+    private static final Pattern KEYS = Pattern.compile("(?:^|\\s)([A-Za-z_][A-Za-z0-9_]*)=");
+    private static final Pattern QUOTED =
+            Pattern.compile("'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\\\.", Pattern.DOTALL);
+
+    private KeyValueArgumentCheck() {}
+
+    /** Returns the keys in {@code a=1 b=2}. */
+    static List<String> keys(String text) {
+        return KEYS.matcher(text).results().map(r -> r.group(1)).toList();
+    }
+
+    /**
+     * Reports an argument that Ansible would extract from the string, as in {@code make
+     * creates=/a}, but Rappel would pass to the command. Quoted text is ignored, as in Ansible.
+     *
+     * @param name the module name as written
+     */
+    public static Optional<Diagnostic> argument(
+            ModuleSpec<?> module, YamlNode.Scalar name, YamlNode.Scalar text) {
+        String open = QUOTED.matcher(text.text()).replaceAll(m -> "-".repeat(m.end() - m.start()));
+        List<MatchResult> found =
+                KEYS.matcher(open)
+                        .results()
+                        .filter(m ->
+                                module.argument(m.group(1)).isPresent()
+                                        || instead(module, m.group(1)).isPresent())
+                        .toList();
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        MatchResult first = found.getFirst();
+        List<String> keys = new ArrayList<>(module.freeForm().stream().toList());
+        found.stream()
+                .map(m -> m.group(1))
+                .filter(key -> module.argument(key).isPresent())
+                .forEach(keys::add);
+        Optional<String> instead = instead(module, first.group(1));
+        return Optional.of(
+                Diagnostic.error(
+                                ModuleUseErrorCode.KEY_VALUE_ARGUMENTS,
+                                "`"
+                                        + first.group(1)
+                                        + "` would be passed to the command, not to `"
+                                        + name
+                                        + "`",
+                                EmbeddedPosition.of(text).span(first.start(1), first.end()))
+                        .help(
+                                instead.orElseGet(() ->
+                                        "write "
+                                                + DiagnosticPhrases.list(
+                                                        keys.stream().map(k -> k + ": …").toList())
+                                                + " under `"
+                                                + name
+                                                + ":`, one per line"))
+                        .help("if it belongs to the command itself, put it in quotes"));
+    }
+
+    private static Optional<String> instead(ModuleSpec<?> module, String key) {
+        return AnsibleKeywordHints.insteadOfArgument(module.name(), key);
+    }
+}

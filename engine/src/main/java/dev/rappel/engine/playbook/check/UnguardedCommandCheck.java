@@ -1,0 +1,105 @@
+package dev.rappel.engine.playbook.check;
+
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Warns about commands that interrupt a service without {@code disrupts}, and so bypass the guards.
+ */
+public final class UnguardedCommandCheck {
+    private static final String DISRUPTS = "disrupts";
+    private static final List<String> COMMAND = List.of("cmd", "argv");
+
+    private static final Pattern INTERRUPTS =
+            Pattern.compile(
+                    "(?<![\\w/.-])(?:/\\S*bin/)?(?:(?:try-|force-|reload-or-)?restart|stop|stop_app|reboot|shutdown|poweroff)(?![\\w/.=-])");
+
+    private final DiagnosticCollector problems;
+
+    public UnguardedCommandCheck(DiagnosticCollector problems) {
+        this.problems = problems;
+    }
+
+    /** Warns, in any play, if the command plainly stops a unit or the host. */
+    public void checkDeclared(Task task) {
+        if (!takesDisrupts(task) || task.arguments().containsKey(DISRUPTS)) {
+            return;
+        }
+        for (String name : COMMAND) {
+            TemplatedValue command = task.arguments().get(name);
+            if (command != null) {
+                plainTarget(command)
+                        .ifPresent(target ->
+                                problems.add(
+                                        Diagnostic.warning(
+                                                        PlaybookErrorCode.UNDECLARED_DISRUPTION,
+                                                        "this command interrupts "
+                                                                + (target.equals("host")
+                                                                        ? "the host"
+                                                                        : "a service")
+                                                                + " without a guard",
+                                                        command.span())
+                                                .label(
+                                                        "nothing checks that a cluster keeps its quorum")
+                                                .help(
+                                                        "add `disrupts: "
+                                                                + target
+                                                                + "`, or use the `"
+                                                                + (target.equals("host")
+                                                                        ? "reboot"
+                                                                        : "systemd")
+                                                                + "` module")));
+            }
+        }
+    }
+
+    private static Optional<String> plainTarget(TemplatedValue command) {
+        String text = command.span().text();
+        // Removes the YAML syntax of a list, or the quotes of a scalar.
+        return DisruptingCommand.target(
+                text.matches("(?s)(\\[[^ ]|- ).*")
+                        ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
+                        : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"));
+    }
+
+    /**
+     * In a play with a {@code guard}, also warns about commands that only seem to interrupt
+     * something.
+     */
+    public void check(Task task) {
+        if (isReadOnly(task) || task.arguments().containsKey(DISRUPTS)) {
+            return;
+        }
+        COMMAND.stream()
+                .flatMap(name -> Stream.ofNullable(task.arguments().get(name)))
+                .filter(command -> !takesDisrupts(task) || plainTarget(command).isEmpty())
+                .filter(command -> INTERRUPTS.matcher(command.span().text()).find())
+                .findFirst()
+                .ifPresent(command ->
+                        problems.add(
+                                Diagnostic.warning(
+                                                PlaybookErrorCode.STRATEGY,
+                                                "the play's `guard` does not run before this command",
+                                                command.span())
+                                        .label("this appears to interrupt a service")
+                                        .help(
+                                                "add `disrupts: UNIT` or `disrupts: host`, or use `systemd` or `reboot`")));
+    }
+
+    private static boolean isReadOnly(Task task) {
+        return Optional.ofNullable(task.arguments().get("read_only"))
+                .filter(value -> value.span().text().matches("(?i)true|yes|on"))
+                .isPresent();
+    }
+
+    private static boolean takesDisrupts(Task task) {
+        return task.module().argument(DISRUPTS).isPresent();
+    }
+}

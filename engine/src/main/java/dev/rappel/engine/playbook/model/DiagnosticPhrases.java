@@ -1,0 +1,62 @@
+package dev.rappel.engine.playbook.model;
+
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.YamlNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/** Phrases that describe YAML nodes and lists of names in diagnostics. */
+public final class DiagnosticPhrases {
+    private static final Set<String> NULL_LITERALS = Set.of("", "~", "null", "Null", "NULL");
+
+    /** Longer lists are truncated. */
+    private static final int MAX_NAMES = 5;
+
+    private DiagnosticPhrases() {}
+
+    public static String kind(YamlNode node) {
+        return switch (node) {
+            case YamlNode.Scalar scalar when isNothing(scalar) -> "empty";
+            case YamlNode.Scalar _ -> "a single value";
+            case YamlNode.Sequence _ -> "a list";
+            case YamlNode.Mapping _ -> "a mapping";
+        };
+    }
+
+    /** Whether the node is a YAML null. */
+    public static boolean isNothing(YamlNode node) {
+        return node instanceof YamlNode.Scalar scalar
+                && scalar.style() == YamlNode.Style.PLAIN
+                && NULL_LITERALS.contains(scalar.text());
+    }
+
+    /** Returns a short span to point at: the first key, the first element, or the scalar itself. */
+    public static SourceSpan begin(YamlNode node) {
+        return switch (node) {
+            case YamlNode.Scalar scalar -> scalar.span();
+            case YamlNode.Sequence list ->
+                    list.items().isEmpty() ? list.span() : begin(list.items().getFirst());
+            case YamlNode.Mapping mapping ->
+                    mapping.entries().isEmpty()
+                            ? mapping.span()
+                            : mapping.entries().getFirst().key().span();
+        };
+    }
+
+    /** Formats names as {@code `a`, `b` and 7 more}. */
+    public static String list(Collection<String> names) {
+        List<String> shown = names.stream().limit(MAX_NAMES).map(n -> "`" + n + "`").toList();
+        int more = names.size() - shown.size();
+        if (more > 0) {
+            return String.join(", ", shown) + " and " + more + " more";
+        }
+        return shown.size() < 2
+                ? String.join("", shown)
+                : String.join(", ", shown.subList(0, shown.size() - 1)) + " and " + shown.getLast();
+    }
+
+    public static String hosts(int count) {
+        return count == 1 ? "1 host" : count + " hosts";
+    }
+}

@@ -1,0 +1,81 @@
+package dev.rappel.engine.playbook.model;
+
+import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.text.SourceSpan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * A list of tasks, the hosts to run them on, and the rollout strategy.
+ *
+ * @param name empty if the play is unnamed
+ * @param pattern the host pattern as written
+ * @param hosts the hosts selected by the pattern and {@code --limit}, in pattern order; empty
+ *     without an inventory
+ * @param names the variables available to templates and expressions
+ * @param become the default for its tasks
+ * @param strategy host order and batch size
+ * @param tags the play's tags, which its tasks inherit
+ * @param ignoreUnreachable whether to continue without hosts that are unreachable during planning
+ * @param allowOutage whether services may be interrupted without consulting their guards
+ * @param ifStopped the author's recovery advice, shown when a run stops in this play after changing
+ *     something
+ * @param importConditions the conditions on {@code import_playbook}, which each task inherits
+ * @param tasks the tasks selected by tags, in order
+ * @param span the source location
+ */
+public record Play(
+        Optional<String> name,
+        String pattern,
+        List<String> hosts,
+        PlayNames names,
+        BecomeSettings become,
+        Strategy strategy,
+        Set<String> tags,
+        boolean ignoreUnreachable,
+        boolean allowOutage,
+        Optional<String> ifStopped,
+        List<Expression> importConditions,
+        List<Task> tasks,
+        SourceSpan span) {
+
+    public Play {
+        hosts = List.copyOf(hosts);
+        tags = Set.copyOf(tags);
+        importConditions = List.copyOf(importConditions);
+        tasks = List.copyOf(tasks);
+    }
+
+    /** Returns a copy without the given hosts. */
+    public Play without(Collection<String> some) {
+        return new Play(
+                name,
+                pattern,
+                hosts.stream().filter(h -> !some.contains(h)).toList(),
+                names,
+                become,
+                strategy,
+                tags,
+                ignoreUnreachable,
+                allowOutage,
+                ifStopped,
+                importConditions,
+                tasks,
+                span);
+    }
+
+    /** The address of each host that the pattern selects and that is not in {@link #hosts}. */
+    public SequencedMap<String, String> excludedHosts() {
+        SequencedMap<String, String> addresses = names.addresses(pattern, span);
+        hosts.forEach(addresses::remove);
+        return addresses;
+    }
+
+    /** The name, or the pattern where there is none. */
+    public String title() {
+        return name.orElse(pattern);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.rappel.engine.playbook.model;
+
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.HostPattern;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.TextPositions;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NameScope;
+import dev.rappel.engine.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * The variables available to a play's templates and expressions.
+ *
+ * <p>In increasing precedence: the play's {@code defaults}, inventory variables, the play's {@code
+ * vars}, those of {@code import_playbook}, {@code vars_files}, task variables, values registered or
+ * set by tasks, those of {@code include_tasks}, and {@code -e}.
+ */
+public final class PlayNames {
+    private final NameScope scope;
+    private final Optional<Inventory> inventory;
+    private final VariableLayers.Layer defaults;
+    private final List<VariableLayers.Layer> play;
+    private final VariableLayers.Layer extra;
+    private final TemplatedVariables definitions;
+    private final Optional<Value> groups;
+    private final Map<String, VariableLayers> ofHosts = new ConcurrentHashMap<>();
+
+    public PlayNames(
+            NameScope scope,
+            Optional<Inventory> inventory,
+            VariableLayers.Layer defaults,
+            List<VariableLayers.Layer> play,
+            VariableLayers.Layer extra,
+            TemplatedVariables definitions) {
+        this.scope = scope;
+        this.inventory = inventory;
+        this.defaults = defaults;
+        this.play = List.copyOf(play);
+        this.extra = extra;
+        this.definitions = definitions;
+        this.groups = inventory.map(Inventory::groupsValue);
+    }
+
+    /** Every name that any task of the play may use, with its type. */
+    public NameScope scope() {
+        return scope;
+    }
+
+    /** Returns a copy whose scope also includes the variables of a host outside the play. */
+    public PlayNames with(Host other) {
+        ScopeBuilder builder = new ScopeBuilder(secrets());
+        builder.inventory(vars(other));
+        NameScope wider = scope.with(builder.scope());
+        return new PlayNames(wider, inventory, defaults, play, extra, definitions.in(wider));
+    }
+
+    /** Looks up an inventory host by name. */
+    public Optional<Host> host(String name) {
+        return inventory.flatMap(i -> i.host(name));
+    }
+
+    /** The {@code ansible_host}, or else the name, of each host that a valid pattern selects. */
+    SequencedMap<String, String> addresses(String pattern, SourceSpan span) {
+        DiagnosticCollector ignored = new DiagnosticCollector();
+        List<Host> selected =
+                HostPattern.parse(pattern, TextPositions.whole(span), ignored)
+                        .flatMap(parsed -> inventory.map(all -> parsed.select(all, ignored)))
+                        .orElse(List.of());
+        SequencedMap<String, String> addresses = new LinkedHashMap<>();
+        for (Host host : selected) {
+            addresses.put(
+                    host.name(),
+                    bindings(host, List.of(), _ -> new NameBindings.Absent()).find("ansible_host")
+                                    instanceof NameBindings.Known(Value.Scalar address)
+                            ? address.written()
+                            : host.name());
+        }
+        return addresses;
+    }
+
+    /** A host's variables in layers, without those of tasks and {@code -e}. */
+    public VariableLayers vars(Host host) {
+        return ofHosts.computeIfAbsent(host.name(), _ -> layers(host));
+    }
+
+    private VariableLayers layers(Host host) {
+        VariableLayers vars =
+                inventory.map(i -> i.vars(host)).orElse(VariableLayers.empty()).over(defaults);
+        for (VariableLayers.Layer layer : play) {
+            vars = vars.with(layer);
+        }
+        return vars;
+    }
+
+    /** The variables of the play and of {@code -e} alone, which are the same on every host. */
+    public VariableLayers common() {
+        VariableLayers vars = VariableLayers.empty();
+        for (VariableLayers.Layer layer : play) {
+            vars = vars.with(layer);
+        }
+        return vars.with(extra);
+    }
+
+    /**
+     * Returns the variable bindings for one task on one host.
+     *
+     * @param task the task's own variables, highest precedence last
+     * @param seen facts, results of earlier tasks, and {@code item}; other names resolve to {@link
+     *     NameBindings.Absent}
+     */
+    public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen) {
+        return bindings(host, task, seen, _ -> {});
+    }
+
+    /** The variables listed in the play's {@code secrets}, wherever they are defined. */
+    public Set<String> secrets() {
+        return definitions.secrets();
+    }
+
+    /**
+     * Returns bindings that also report secrets.
+     *
+     * @param mask receives each secret value as it is resolved
+     */
+    public NameBindings bindings(
+            Host host, List<VariableLayers.Layer> task, NameBindings seen, Consumer<String> mask) {
+        VariableLayers vars = vars(host);
+        for (VariableLayers.Layer layer : task) {
+            vars = vars.with(layer);
+        }
+        return new HostBindings(vars, extra, groups, seen, definitions, mask);
+    }
+}

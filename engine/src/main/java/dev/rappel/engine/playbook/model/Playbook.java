@@ -1,0 +1,20 @@
+package dev.rappel.engine.playbook.model;
+
+import java.util.List;
+
+/**
+ * A playbook that has passed through all static checks.
+ *
+ * @param name the file name as given by the user
+ * @param plays in execution order, with imports expanded
+ */
+public record Playbook(String name, List<Play> plays) {
+    public Playbook {
+        plays = List.copyOf(plays);
+    }
+
+    /** The total number of tasks in all plays. */
+    public int taskCount() {
+        return plays.stream().mapToInt(p -> p.tasks().size()).sum();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.rappel.engine.playbook.model;
+
+import dev.rappel.engine.expr.Expression;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The {@code until}, {@code retries} and {@code delay} of a task.
+ *
+ * @param until conditions that must all be true; they may use the task's own result
+ * @param retries the maximum number of attempts after the first
+ * @param delay the pause between attempts
+ */
+public record RetrySettings(List<Expression> until, int retries, Duration delay) {
+    /** Ansible's default. */
+    public static final int RETRIES = 3;
+
+    /** Ansible's default. */
+    public static final Duration DELAY = Duration.ofSeconds(5);
+
+    public RetrySettings {
+        until = List.copyOf(until);
+    }
+}

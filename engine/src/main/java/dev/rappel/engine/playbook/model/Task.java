@@ -1,0 +1,69 @@
+package dev.rappel.engine.playbook.model;
+
+import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.text.SourceSpan;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One invocation of a module.
+ *
+ * @param name the title, which may be a template
+ * @param arguments values by argument name, including all required ones
+ * @param includes the enclosing conditional includes, outermost first
+ * @param when further conditions, which must all be true
+ * @param register the variable that stores the result
+ * @param retry the retry settings, if the task has {@code until}
+ * @param loop a list; the task runs once per element
+ * @param runOnce whether to run only on the first host of the play or batch
+ * @param delegateTo the host to run on instead of the current host
+ * @param become the effective settings, including those inherited from the play
+ * @param vars its own variables and those of its includes, highest precedence last
+ * @param tags its own tags and those of its includes and play
+ * @param span the location of the module name
+ */
+public record Task(
+        Optional<TemplatedValue> name,
+        ModuleSpec<?> module,
+        SequencedMap<String, TemplatedValue> arguments,
+        List<ConditionalInclude> includes,
+        List<Expression> when,
+        Optional<String> register,
+        Optional<RetrySettings> retry,
+        Optional<TemplatedValue> loop,
+        boolean runOnce,
+        Optional<TemplatedValue> delegateTo,
+        BecomeSettings become,
+        List<VariableLayers.Layer> vars,
+        Set<String> tags,
+        SourceSpan span) {
+
+    public Task {
+        arguments = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(arguments));
+        includes = List.copyOf(includes);
+        when = List.copyOf(when);
+        vars = List.copyOf(vars);
+        tags = Set.copyOf(tags);
+    }
+
+    /**
+     * Hashes only the location, which is nearly unique; the default would traverse every component.
+     */
+    @Override
+    public int hashCode() {
+        return span.hashCode();
+    }
+
+    /** Returns all conditions, starting with those of the includes. */
+    public List<Expression> conditions() {
+        return Stream.concat(includes.stream().flatMap(i -> i.when().stream()), when.stream())
+                .toList();
+    }
+}

@@ -1,0 +1,157 @@
+package dev.rappel.engine.playbook.read;
+
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.VariableFile;
+import dev.rappel.engine.playbook.check.VariableNameRules;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.YamlNode;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Parses the argument of {@code -e}: space-separated {@code name=value} pairs (quoted if they
+ * contain spaces), {@code @FILE}, or a YAML or JSON mapping.
+ */
+public final class ExtraVariables {
+    /** The source name of variables given directly on the command line. */
+    static final String COMMAND_LINE = "-e";
+
+    private ExtraVariables() {}
+
+    /** Returns the variables defined by one {@code -e}. */
+    public static List<InventoryVariable> parse(String text, DiagnosticCollector problems) {
+        SourceText source = new SourceText(COMMAND_LINE, text);
+        String trimmed = text.strip();
+        if (trimmed.startsWith("@")) {
+            return file(trimmed.substring(1).strip(), source, problems);
+        }
+        if (trimmed.startsWith("{") || trimmed.startsWith("[")) {
+            return VariableFile.read(source, problems);
+        }
+        VariableFile.hidePasswords(source);
+        List<InventoryVariable> variables = new ArrayList<>();
+        for (SourceSpan word : words(source)) {
+            OptionalInt open = openQuote(word.text());
+            if (open.isPresent()) {
+                problems.add(unclosed(word, open.getAsInt()));
+            } else {
+                pair(word, variables, problems);
+            }
+        }
+        return variables;
+    }
+
+    private static List<InventoryVariable> file(
+            String path, SourceText source, DiagnosticCollector problems) {
+        if (path.isEmpty()) {
+            problems.add(
+                    Diagnostic.error(
+                                    PlaybookErrorCode.EXTRA_VARIABLE,
+                                    "`-e @` needs a file name",
+                                    source.all())
+                            .help("write `-e @FILE`"));
+            return List.of();
+        }
+        try {
+            return VariableFile.read(Path.of(path), problems);
+        } catch (InvalidPathException e) {
+            problems.add(
+                    Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "invalid path", source.all())
+                            .note("it contains characters that the current locale cannot encode")
+                            .help("run it with `LC_ALL=C.UTF-8`"));
+            return List.of();
+        }
+    }
+
+    private static void pair(
+            SourceSpan word, List<InventoryVariable> variables, DiagnosticCollector problems) {
+        String text = word.text();
+        int equals = text.indexOf('=');
+        if (equals <= 0) {
+            problems.add(
+                    Diagnostic.error(
+                                    PlaybookErrorCode.EXTRA_VARIABLE,
+                                    "`-e` takes name=value, @FILE or a mapping",
+                                    word)
+                            .help("write `-e NAME=VALUE`"));
+            return;
+        }
+        SourceSpan name = word.part(0, equals);
+        YamlNode.Scalar key = new YamlNode.Scalar(name.text(), YamlNode.Style.PLAIN, false, name);
+        if (VariableNameRules.check(key, "this variable", problems)) {
+            variables.add(
+                    new InventoryVariable(
+                            name.text(),
+                            new Value.Text(unquoted(text.substring(equals + 1))),
+                            name));
+        }
+    }
+
+    /** Strips quotes only if they enclose the whole value, so {@code {"a": 1}} is unchanged. */
+    private static String unquoted(String text) {
+        int last = text.length() - 1;
+        return last > 0 && isQuote(text.charAt(0)) && text.charAt(last) == text.charAt(0)
+                ? text.substring(1, last)
+                : text;
+    }
+
+    private static boolean isQuote(char c) {
+        return c == '"' || c == '\'';
+    }
+
+    private static OptionalInt openQuote(String word) {
+        int open = -1;
+        for (int i = 0; i < word.length(); i++) {
+            char c = word.charAt(i);
+            if (open < 0 && isQuote(c)) {
+                open = i;
+            } else if (open >= 0 && c == word.charAt(open)) {
+                open = -1;
+            }
+        }
+        return open < 0 ? OptionalInt.empty() : OptionalInt.of(open);
+    }
+
+    private static Diagnostic unclosed(SourceSpan word, int quote) {
+        return Diagnostic.error(
+                        PlaybookErrorCode.EXTRA_VARIABLE,
+                        "unclosed quote",
+                        word.part(quote, quote + 1))
+                .help("close it, or give the value as a mapping: `-e '{\"NAME\": \"it is\"}'`");
+    }
+
+    /** Splits on unquoted whitespace, as a shell does. An unclosed quote extends to the end. */
+    private static List<SourceSpan> words(SourceText source) {
+        List<SourceSpan> words = new ArrayList<>();
+        String text = source.text();
+        int start = -1;
+        char quote = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean blank = quote == 0 && Character.isWhitespace(c);
+            if (blank && start >= 0) {
+                words.add(source.span(start, i));
+                start = -1;
+            } else if (!blank && start < 0) {
+                start = i;
+            }
+            if (quote == 0 && isQuote(c)) {
+                quote = c;
+            } else if (c == quote) {
+                quote = 0;
+            }
+        }
+        if (start >= 0) {
+            words.add(source.span(start, text.length()));
+        }
+        return words;
+    }
+}

@@ -1,0 +1,338 @@
+package dev.rappel.engine.playbook.read;
+
+import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
+import dev.rappel.engine.playbook.read.PlaybookDraft.TaskDraft;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.YamlNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Loads a playbook and expands its imports and includes. */
+final class IncludeResolver {
+    /** The maximum nesting depth of includes. */
+    static final int MAX_DEPTH = 20;
+
+    /** The maximum number of tasks after expansion, which nested includes can multiply. */
+    static final int MAX_TASKS = 20_000;
+
+    private static final String INCLUDE = "include_tasks";
+    private static final List<String> INCLUDES = List.of(INCLUDE, "import_tasks");
+    private static final String IMPORT = "import_playbook";
+    private static final List<String> INCLUDE_KEYWORDS =
+            List.of("name", "when", "vars", "become", "become_user", "tags");
+    private static final List<String> IMPORT_KEYWORDS = List.of("name", "when", "vars", "tags");
+
+    private final PlaybookFileLoader files;
+    private final DiagnosticCollector problems;
+    private int taskCount;
+
+    IncludeResolver(PlaybookFileLoader files, DiagnosticCollector problems) {
+        this.files = files;
+        this.problems = problems;
+    }
+
+    /** A file and the chain of includes that leads to it. */
+    private record Trail(
+            PlaybookFileLoader.Opened file, List<YamlNode.Mapping> elements, List<Step> steps) {
+        record Step(PlaybookFileLoader.Opened file, SourceSpan place) {}
+
+        Trail into(PlaybookFileLoader.Opened next, YamlNode.Mapping element, SourceSpan place) {
+            List<YamlNode.Mapping> longer = new ArrayList<>(elements);
+            longer.add(element);
+            List<Step> further = new ArrayList<>(steps);
+            further.add(new Step(file, place));
+            return new Trail(next, longer, further);
+        }
+
+        boolean contains(PlaybookFileLoader.Opened other) {
+            return file.real().equals(other.real())
+                    || steps.stream().anyMatch(s -> s.file().real().equals(other.real()));
+        }
+    }
+
+    List<PlayDraft> plays(PlaybookFileLoader.Opened file) {
+        List<PlayDraft> plays = new ArrayList<>();
+        file.root().ifPresent(root -> plays(root, new Trail(file, List.of(), List.of()), plays));
+        return plays;
+    }
+
+    private void plays(YamlNode root, Trail trail, List<PlayDraft> plays) {
+        if (!(root instanceof YamlNode.Sequence list)) {
+            problems.add(
+                    Diagnostic.error(
+                                    PlaybookErrorCode.NOT_PLAYS,
+                                    "a playbook must be a list of plays",
+                                    begin(root))
+                            .label("this is " + DiagnosticPhrases.kind(root))
+                            .help("begin each play with `- hosts: …`"));
+            return;
+        }
+        for (YamlNode item : list.items()) {
+            if (!(item instanceof YamlNode.Mapping play)) {
+                problems.add(
+                        Diagnostic.error(
+                                        PlaybookErrorCode.NOT_A_PLAY,
+                                        "a play must be a mapping",
+                                        begin(item))
+                                .label("this is " + DiagnosticPhrases.kind(item))
+                                .help("begin each play with `- hosts: …`"));
+                continue;
+            }
+            Optional<YamlNode.Entry> imported =
+                    play.entry(IMPORT).or(() -> play.entry("ansible.builtin." + IMPORT));
+            if (imported.isPresent()) {
+                enter(imported.get(), play, trail)
+                        .ifPresent(
+                                next -> next.file().root().ifPresent(r -> plays(r, next, plays)));
+            } else {
+                plays.add(
+                        new PlayDraft(
+                                play,
+                                trail.file().directory(),
+                                trail.elements(),
+                                tasks(play.entry("tasks"), trail),
+                                tasks(guard(play), trail)));
+            }
+        }
+    }
+
+    private static Optional<YamlNode.Entry> guard(YamlNode.Mapping play) {
+        return play.entry("strategy")
+                .map(YamlNode.Entry::value)
+                .filter(YamlNode.Mapping.class::isInstance)
+                .flatMap(strategy -> ((YamlNode.Mapping) strategy).entry("guard"));
+    }
+
+    private List<TaskDraft> tasks(Optional<YamlNode.Entry> list, Trail trail) {
+        List<TaskDraft> tasks = new ArrayList<>();
+        list.ifPresent(entry ->
+                tasks(
+                        entry.value(),
+                        entry.key().span(),
+                        new Trail(trail.file(), List.of(), trail.steps()),
+                        tasks));
+        return tasks;
+    }
+
+    private void tasks(YamlNode node, SourceSpan place, Trail trail, List<TaskDraft> tasks) {
+        if (!(node instanceof YamlNode.Sequence list)) {
+            boolean nothing =
+                    node instanceof YamlNode.Scalar scalar && DiagnosticPhrases.isNothing(scalar);
+            if (!nothing) {
+                problems.add(
+                        Diagnostic.error(
+                                        PlaybookErrorCode.NOT_TASKS,
+                                        "tasks must be a list",
+                                        begin(node))
+                                .label("this is " + DiagnosticPhrases.kind(node))
+                                .help("begin each task with `- `"));
+            } else if (!trail.elements().isEmpty()) {
+                problems.add(nothing(place));
+            }
+            return;
+        }
+        if (list.items().isEmpty() && !trail.elements().isEmpty()) {
+            problems.add(nothing(place));
+        }
+        for (YamlNode item : list.items()) {
+            if (!(item instanceof YamlNode.Mapping task)) {
+                problems.add(
+                        Diagnostic.error(
+                                        PlaybookErrorCode.NOT_TASKS,
+                                        "a task must be a mapping",
+                                        begin(item))
+                                .label("this is " + DiagnosticPhrases.kind(item))
+                                .help("begin each task with `- name: …`"));
+                continue;
+            }
+            if (block(task, trail, tasks)) {
+                continue;
+            }
+            Optional<YamlNode.Entry> include = include(task);
+            if (include.isPresent()) {
+                enter(include.get(), task, trail)
+                        .ifPresent(next -> included(include.get(), next, tasks));
+            } else if (++taskCount <= MAX_TASKS) {
+                tasks.add(new TaskDraft(task, trail.file().directory(), trail.elements()));
+            } else if (taskCount == MAX_TASKS + 1) {
+                problems.add(
+                        Diagnostic.error(
+                                        PlaybookErrorCode.TOO_DEEP,
+                                        "there are more than " + MAX_TASKS + " tasks",
+                                        begin(task))
+                                .note("the tasks of a file count each time it is included"));
+            }
+        }
+    }
+
+    /**
+     * Keeps an unsupported {@code block} so that it is reported, and still checks the tasks inside
+     * it.
+     */
+    private boolean block(YamlNode.Mapping task, Trail trail, List<TaskDraft> tasks) {
+        if (task.entry("block").isEmpty()) {
+            return false;
+        }
+        tasks.add(new TaskDraft(task, trail.file().directory(), trail.elements()));
+        List<YamlNode.Mapping> longer = new ArrayList<>(trail.elements());
+        longer.add(task);
+        Trail inside = new Trail(trail.file(), longer, trail.steps());
+        for (String word : List.of("block", "rescue", "always")) {
+            task.entry(word)
+                    .filter(e ->
+                            e.value() instanceof YamlNode.Sequence list && !list.items().isEmpty())
+                    .ifPresent(e -> tasks(e.value(), e.key().span(), inside, tasks));
+        }
+        return true;
+    }
+
+    private static Diagnostic nothing(SourceSpan place) {
+        return Diagnostic.warning(
+                PlaybookErrorCode.NOTHING_TO_DO, "the included file has no tasks", place);
+    }
+
+    private void included(YamlNode.Entry include, Trail next, List<TaskDraft> tasks) {
+        if (next.file().root().isEmpty()) {
+            return;
+        }
+        YamlNode root = next.file().root().get();
+        if (root instanceof YamlNode.Sequence list
+                && list.items().stream()
+                        .anyMatch(i ->
+                                i instanceof YamlNode.Mapping m && m.entry("hosts").isPresent())) {
+            problems.add(
+                    Diagnostic.error(
+                                    PlaybookErrorCode.NOT_TASKS,
+                                    "`"
+                                            + next.file().name()
+                                            + "` is a playbook, not a list of tasks",
+                                    include.value().span())
+                            .related(begin(root), "its first play")
+                            .help("import it at the top level: `- import_playbook: …`"));
+            return;
+        }
+        tasks(root, include.value().span(), next, tasks);
+    }
+
+    static Optional<YamlNode.Entry> include(YamlNode.Mapping task) {
+        return task.entries().stream()
+                .filter(e -> INCLUDES.contains(plain(e.key().text())))
+                .findFirst();
+    }
+
+    /**
+     * Whether the element is an {@code include_tasks}, whose keywords apply to the file as a whole
+     * rather than to each task.
+     */
+    static boolean isEvaluatedOnce(YamlNode.Mapping element) {
+        return include(element).filter(e -> plain(e.key().text()).equals(INCLUDE)).isPresent();
+    }
+
+    static String plain(String word) {
+        return dev.rappel.engine.module.Modules.plainName(word);
+    }
+
+    /** Rejects keywords that are not allowed on an include or import. */
+    private void checkKeywords(YamlNode.Entry include, YamlNode.Mapping element) {
+        String word = plain(include.key().text());
+        List<String> allowed = word.equals(IMPORT) ? IMPORT_KEYWORDS : INCLUDE_KEYWORDS;
+        for (YamlNode.Entry entry : element.entries()) {
+            String other = entry.key().text();
+            if (!other.equals(include.key().text()) && !allowed.contains(other)) {
+                problems.add(
+                        Diagnostic.error(
+                                        PlaybookErrorCode.INCLUDE_WORD,
+                                        "`" + entry.key() + "` cannot be used with `" + word + "`",
+                                        entry.key().span())
+                                .note("allowed keywords: " + String.join(", ", allowed))
+                                .help(
+                                        "set it on the "
+                                                + (word.equals(IMPORT) ? "plays" : "tasks")
+                                                + " in the file"));
+            }
+        }
+    }
+
+    private Optional<Trail> enter(YamlNode.Entry entry, YamlNode.Mapping element, Trail trail) {
+        checkKeywords(entry, element);
+        YamlNode value = entry.value();
+        if (value instanceof YamlNode.Mapping arguments && arguments.entry("file").isPresent()) {
+            value = arguments.entry("file").get().value();
+            arguments.entries().stream()
+                    .map(YamlNode.Entry::key)
+                    .filter(k -> !k.text().equals("file"))
+                    .forEach(k -> problems.add(unsupportedArgument(entry, k)));
+        }
+        if (!(value instanceof YamlNode.Scalar path) || path.text().isBlank()) {
+            problems.add(
+                    Diagnostic.error(
+                                    PlaybookErrorCode.NO_SUCH_FILE,
+                                    "`" + entry.key().text() + "` needs the path of a file",
+                                    entry.key().span())
+                            .help("write `" + entry.key().text() + ": FILE.yml`"));
+            return Optional.empty();
+        }
+        if (path.text().contains("{{")) {
+            problems.add(
+                    Diagnostic.error(
+                                    PlaybookErrorCode.NEEDS_TEMPLATE_FREE_TEXT,
+                                    "the path of an included file cannot contain `{{…}}`",
+                                    path.span())
+                            .note("all files are read and checked before anything runs")
+                            .help("include each file separately, with its own `when`"));
+            return Optional.empty();
+        }
+        Optional<PlaybookFileLoader.Opened> next =
+                files.open(path.text(), trail.file().directory(), path.span(), problems);
+        if (next.isEmpty()) {
+            return Optional.empty();
+        }
+        if (trail.contains(next.get())) {
+            problems.add(cycle(next.get(), path.span(), trail));
+            return Optional.empty();
+        }
+        if (trail.steps().size() >= MAX_DEPTH) {
+            problems.add(
+                    Diagnostic.error(
+                            PlaybookErrorCode.TOO_DEEP,
+                            "files are included more than " + MAX_DEPTH + " levels deep",
+                            path.span()));
+            return Optional.empty();
+        }
+        return Optional.of(trail.into(next.get(), element, path.span()));
+    }
+
+    private static Diagnostic unsupportedArgument(YamlNode.Entry include, YamlNode.Scalar key) {
+        return Diagnostic.error(
+                        PlaybookErrorCode.INCLUDE_WORD,
+                        "`" + include.key() + "` takes only `file`, not `" + key + "`",
+                        key.span())
+                .help("write `when`, `vars`, `become` and `tags` next to `" + include.key() + "`");
+    }
+
+    private static Diagnostic cycle(PlaybookFileLoader.Opened next, SourceSpan place, Trail trail) {
+        Diagnostic cycle =
+                Diagnostic.error(
+                                PlaybookErrorCode.INCLUDE_CYCLE,
+                                "`" + next.name() + "` includes itself",
+                                place)
+                        .label("this include closes the cycle");
+        boolean within = false;
+        for (Trail.Step step : trail.steps()) {
+            within |= step.file().real().equals(next.real());
+            if (within) {
+                cycle = cycle.related(step.place(), "included from here");
+            }
+        }
+        return cycle.help("to repeat tasks, use `loop` or `until` on them");
+    }
+
+    private static SourceSpan begin(YamlNode node) {
+        return DiagnosticPhrases.begin(node);
+    }
+}

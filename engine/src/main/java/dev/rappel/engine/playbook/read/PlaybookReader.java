@@ -1,0 +1,128 @@
+package dev.rappel.engine.playbook.read;
+
+import dev.rappel.engine.inventory.ConnectionSettings;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
+import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.playbook.model.TagSelection;
+import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.SourceTextReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads a playbook with its imports and includes, and runs all static checks: keywords, files,
+ * modules and arguments, variables and types, hosts, and cycles.
+ */
+public final class PlaybookReader {
+    private final PlaybookContext request;
+    private final DiagnosticCollector problems;
+
+    /**
+     * @param problems collects the diagnostics for all files
+     */
+    public PlaybookReader(PlaybookContext request, DiagnosticCollector problems) {
+        this.request = request;
+        this.problems = problems;
+    }
+
+    /**
+     * Reads a file. A playbook with errors is still returned, as far as it could be read; check
+     * {@link DiagnosticCollector#hasErrors} before using it.
+     */
+    public Optional<Playbook> read(Path file) {
+        return new SourceTextReader().read(file, problems).map(source -> read(source, file));
+    }
+
+    /**
+     * Reads a playbook from source text.
+     *
+     * @param file its real or nominal path; relative paths are resolved against its directory
+     */
+    public Playbook read(SourceText source, Path file) {
+        PlaybookFileLoader files = new PlaybookFileLoader();
+        PlaybookFileLoader.Opened opened = files.first(source, file, problems);
+        List<PlayDraft> drafts = new IncludeResolver(files, problems).plays(opened);
+        List<Play> plays = new ArrayList<>();
+        KnownTagsAndVariables known = new KnownTagsAndVariables();
+        PlayReader reader = new PlayReader(request, known, problems);
+        for (PlayDraft draft : drafts) {
+            reader.read(draft).ifPresent(plays::add);
+        }
+        if (plays.isEmpty()) {
+            reader.leftOut().stream().limit(1).forEach(problems::add);
+        }
+        if (opened.root().isPresent() && drafts.isEmpty() && !problems.hasErrors()) {
+            problems.add(
+                    Diagnostic.warning(
+                            PlaybookErrorCode.NOTHING_TO_DO,
+                            "this playbook has no plays",
+                            source.span(0, 0)));
+        }
+        checkTags(known.tags());
+        checkExtra(known.variables());
+        return new Playbook(source.name(), plays);
+    }
+
+    /**
+     * Warns about likely typos in {@code -e}, which would leave the intended variable unchanged.
+     * Other unused variables are accepted because they may be meant for another playbook.
+     */
+    private void checkExtra(Set<String> known) {
+        for (InventoryVariable variable : request.extra()) {
+            boolean typed = variable.span().source().name().equals(ExtraVariables.COMMAND_LINE);
+            if (typed
+                    && !known.contains(variable.name())
+                    && !ConnectionSettings.VARIABLES.contains(variable.name())) {
+                DidYouMean.question(variable.name(), known)
+                        .ifPresent(guess ->
+                                problems.add(
+                                        Diagnostic.warning(
+                                                        PlaybookErrorCode.UNUSED_EXTRA,
+                                                        "unused variable `" + variable.name() + "`",
+                                                        variable.span())
+                                                .help(guess)));
+            }
+        }
+    }
+
+    /** Warns about tags that match no task, which is rarely intended. */
+    private void checkTags(Set<String> known) {
+        Set<String> asked = new LinkedHashSet<>(request.tags().only());
+        asked.addAll(request.tags().skip());
+        for (String tag : asked) {
+            if (!known.contains(tag) && !TagSelection.SPECIAL.contains(tag)) {
+                Diagnostic unknown =
+                        new Diagnostic(
+                                Diagnostic.Severity.WARNING,
+                                PlaybookErrorCode.UNKNOWN_TAG,
+                                "no task has the tag `" + tag + "`",
+                                Optional.empty(),
+                                "",
+                                List.of(),
+                                List.of(),
+                                List.of());
+                problems.add(
+                        DidYouMean.question(tag, known)
+                                .map(unknown::help)
+                                .orElse(
+                                        known.isEmpty()
+                                                ? unknown.note("the playbook has no tags")
+                                                : unknown.note(
+                                                        "available tags: "
+                                                                + DiagnosticPhrases.list(known))));
+            }
+        }
+    }
+}

@@ -1,0 +1,287 @@
+package dev.rappel.engine.ssh.shell;
+
+import dev.rappel.engine.ssh.transport.SshConnection;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import net.schmizz.sshj.connection.channel.OpenFailException;
+import net.schmizz.sshj.connection.channel.direct.Session;
+import net.schmizz.sshj.connection.channel.direct.Signal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command running on an SSH channel. Separate threads drain stdout and stderr continuously: the
+ * two share one window, so an unread stream would block the other.
+ */
+public final class RemoteCommand {
+    /** The number of bytes sent at once; also bounds how long a closed channel can block. */
+    private static final int CHUNK = 128 * 1024;
+
+    /**
+     * The maximum bytes buffered on a low-latency host. Beyond this, sshd repeatedly grows and
+     * copies its buffer, up to its 2 MiB window, which took a third of the time of a large upload.
+     */
+    private static final long MAX_BUFFERED_BYTES = 1024 * 1024;
+
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(20);
+
+    /** How long a closing channel may still count toward the host's session limit. */
+    private static final Duration CLOSE_GRACE = Duration.ofMillis(300);
+
+    private final Session.Command command;
+    private final OutputStream input;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition dataArrived = lock.newCondition();
+    private final PendingBytes out = new PendingBytes();
+    private final PendingBytes err = new PendingBytes();
+    private volatile boolean broken;
+
+    /** The part of the remote window that is left unused, in bytes. */
+    private volatile long reservedWindow;
+
+    private RemoteCommand(Session.Command command) {
+        this.command = command;
+        this.input = command.getOutputStream();
+    }
+
+    /** Starts a command and buffers its output. */
+    static RemoteCommand start(SshConnection connection, String commandLine)
+            throws IOException, InterruptedException {
+        RemoteCommand exec = new RemoteCommand(channel(connection, commandLine));
+        exec.read(exec.command.getInputStream(), exec.out);
+        exec.read(exec.command.getErrorStream(), exec.err);
+        return exec;
+    }
+
+    /**
+     * Starts a command whose output the caller must read. Hosts allow about ten channels, including
+     * those still closing, so a refused channel is retried for several seconds, on an additional
+     * connection if necessary.
+     */
+    public static Session.Command channel(SshConnection connection, String commandLine)
+            throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        long end = start + OPEN_TIMEOUT.toNanos();
+        long pause = 5;
+        while (true) {
+            try {
+                return connection
+                        .session(System.nanoTime() - start > CLOSE_GRACE.toNanos())
+                        .exec(commandLine);
+            } catch (OpenFailException e) {
+                if (System.nanoTime() - end > 0) {
+                    throw e;
+                }
+                Thread.sleep(pause);
+                pause = Math.min(500, pause * 2);
+            } catch (IOException e) {
+                throw unlessInterrupted(e);
+            } catch (IllegalStateException e) {
+                // SSHJ throws this when the connection has just been lost.
+                throw new IOException("the connection was lost", e);
+            }
+        }
+    }
+
+    /** Rethrows an interrupt that SSHJ has wrapped in an IOException. */
+    private static IOException unlessInterrupted(IOException failure) throws InterruptedException {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof InterruptedException) {
+                InterruptedException interrupted = new InterruptedException();
+                interrupted.initCause(failure);
+                throw interrupted;
+            }
+        }
+        return failure;
+    }
+
+    private void read(InputStream stream, PendingBytes into) {
+        Thread.ofVirtual()
+                .start(() -> {
+                    byte[] chunk = new byte[8 * 1024];
+                    try {
+                        int count;
+                        while ((count = stream.read(chunk)) >= 0) {
+                            append(into, chunk, count);
+                        }
+                    } catch (IOException e) {
+                        broken = true;
+                    }
+                    append(into, chunk, -1);
+                });
+    }
+
+    private void append(PendingBytes into, byte[] chunk, int count) {
+        lock.lock();
+        try {
+            if (count < 0) {
+                into.end();
+            } else {
+                into.add(chunk, count);
+            }
+            dataArrived.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A condition on stdout and stderr, evaluated whenever new data arrives. */
+    public interface OutputCondition<T> {
+        /** Returns the result, or null to keep waiting. */
+        @org.jspecify.annotations.Nullable
+        T at(PendingBytes out, PendingBytes err);
+    }
+
+    /**
+     * Waits until the condition yields a result.
+     *
+     * @return null on timeout
+     */
+    public <T> @Nullable T await(OutputCondition<T> condition, long end)
+            throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            while (true) {
+                T found = condition.at(out, err);
+                if (found != null) {
+                    return found;
+                }
+                long left = end - System.nanoTime();
+                if (left <= 0) {
+                    return null;
+                }
+                boolean _ = dataArrived.await(left, TimeUnit.NANOSECONDS);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Limits the data buffered on the host to what a fast network needs to stay busy. */
+    public void limitBufferedBytes() {
+        reservedWindow = Math.max(0, command.getRemoteWinSize() - MAX_BUFFERED_BYTES);
+    }
+
+    /**
+     * Sends data without exceeding the remote window: a write that blocks inside SSHJ after the
+     * command has exited would stall every channel of the connection.
+     *
+     * @param stall how long the host may go without accepting data
+     * @return the number of bytes sent; less than requested if the command stopped reading
+     */
+    public int send(byte[] bytes, int length, Duration stall) throws InterruptedException {
+        int sent = 0;
+        long end = System.nanoTime() + stall.toNanos();
+        int idle = 0;
+        while (sent < length) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            if (ended()) {
+                return sent;
+            }
+            long window = Math.max(0, command.getRemoteWinSize() - reservedWindow);
+            int chunkSize = (int) Math.min(window, Math.min(CHUNK, length - sent));
+            if (chunkSize > 0) {
+                try {
+                    input.write(bytes, sent, chunkSize);
+                    input.flush();
+                } catch (IOException e) {
+                    broken = true;
+                    return sent;
+                }
+                sent += chunkSize;
+                idle = 0;
+                end = System.nanoTime() + stall.toNanos();
+            } else if (System.nanoTime() - end > 0) {
+                return sent;
+            } else {
+                Thread.sleep(idle++ < 20 ? 1 : 5);
+            }
+        }
+        return sent;
+    }
+
+    /** Whether the command has exited or the connection is closed. */
+    public boolean ended() {
+        if (broken || !command.isOpen()) {
+            return true;
+        }
+        lock.lock();
+        try {
+            return out.ended();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Whether the connection was lost. */
+    public boolean broken() {
+        return broken;
+    }
+
+    /** Returns the unconsumed part of stderr or stdout. */
+    public String rest(boolean ofErr) {
+        lock.lock();
+        try {
+            return new String((ofErr ? err : out).all(), java.nio.charset.StandardCharsets.UTF_8);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Kills the command asynchronously, because closing the channel of a running command blocks for
+     * 30 seconds. No signal is sent once the connection has failed: it could kill the shell but not
+     * its children, which could then not be found again.
+     */
+    public void abandon() {
+        Thread.ofVirtual()
+                .start(() -> {
+                    try {
+                        for (Signal signal : Arrays.asList(Signal.TERM, Signal.KILL)) {
+                            if (!broken && command.isOpen() && !command.isEOF()) {
+                                command.signal(signal);
+                            }
+                        }
+                        command.close();
+                    } catch (IOException e) {
+                        // The channel was closed with the connection.
+                        broken = true;
+                    }
+                });
+    }
+
+    /**
+     * Closes the command's stdin.
+     *
+     * @return whether the command exited within the timeout
+     */
+    public boolean endInput(Duration timeout) throws InterruptedException {
+        try {
+            input.close();
+        } catch (IOException e) {
+            broken = true;
+        }
+        return await((o, _) -> o.ended() ? true : null, System.nanoTime() + timeout.toNanos())
+                != null;
+    }
+
+    /** Closes stdin and the channel asynchronously, letting the command exit on its own. */
+    public void finish() {
+        Thread.ofVirtual()
+                .start(() -> {
+                    try {
+                        input.close();
+                        command.close();
+                    } catch (IOException e) {
+                        broken = true;
+                    }
+                });
+    }
+}

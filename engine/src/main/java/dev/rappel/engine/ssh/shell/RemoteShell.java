@@ -1,0 +1,365 @@
+package dev.rappel.engine.ssh.shell;
+
+import dev.rappel.engine.module.FileStatusBatch;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.ssh.transport.ShellQuoting;
+import dev.rappel.engine.ssh.transport.SshConnection;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import net.schmizz.sshj.connection.channel.OpenFailException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A long-lived {@code sh} that runs scripts sequentially, each in a subshell. Scripts are sent on
+ * stdin, so neither they nor their arguments appear in the process list. Random markers delimit
+ * each script's output. Not thread-safe.
+ */
+public final class RemoteShell {
+    /** The maximum bytes that a script may write to each of stdout and stderr. */
+    public static final int MAX_OUTPUT_BYTES = 16 * 1024 * 1024;
+
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Scripts of at least this length are cached in the shell instead of being resent. */
+    private static final int MIN_CACHED_LENGTH = 200;
+
+    private final SshConnection connection;
+    private final RunAs runAs;
+    private final RemoteCommand exec;
+    private final String nonce;
+    private final ShellProcessId process;
+    private final Map<String, String> cachedScripts = new HashMap<>();
+    private int count;
+    private boolean usable = true;
+    private boolean isKiller;
+    private boolean unfinished;
+
+    private RemoteShell(
+            SshConnection connection,
+            RunAs runAs,
+            RemoteCommand exec,
+            String nonce,
+            ShellProcessId process) {
+        this.connection = connection;
+        this.runAs = runAs;
+        this.exec = exec;
+        this.nonce = nonce;
+        this.process = process;
+    }
+
+    public static RemoteShell open(SshConnection connection, RunAs runAs)
+            throws Failure, InterruptedException {
+        RemoteCommand exec;
+        try {
+            exec = SudoShell.shell(connection, runAs);
+        } catch (IOException e) {
+            // A refused channel does not mean that the connection is lost.
+            throw noShell(connection)
+                    .why(String.valueOf(e.getMessage()))
+                    .cause(e instanceof OpenFailException ? e : new BrokeWhileOpening(e));
+        }
+        String nonce = SudoShell.nonce();
+        byte[] begin =
+                """
+                %s
+                echo '
+                %s hello' $self; unset self
+                """
+                        .formatted(ShellProcessId.NAME_ITSELF, nonce)
+                        .getBytes(StandardCharsets.UTF_8);
+        boolean open = false;
+        try {
+            int _ = exec.send(begin, begin.length, OPEN_TIMEOUT);
+            byte[] hello = ("\n" + nonce + " hello ").getBytes(StandardCharsets.US_ASCII);
+            String words =
+                    exec.await(
+                            (out, err) -> {
+                                int at = out.find(hello);
+                                int end = at < 0 ? -1 : out.lineEnd(at + hello.length);
+                                if (end >= 0) {
+                                    byte[] word = out.copy(at + hello.length, end);
+                                    out.drop(end + 1);
+                                    return new String(word, StandardCharsets.US_ASCII);
+                                }
+                                return out.ended() && err.ended() ? "" : null;
+                            },
+                            System.nanoTime() + OPEN_TIMEOUT.toNanos());
+            Optional<ShellProcessId> process = ShellProcessId.of(words == null ? "" : words);
+            if (process.isEmpty()) {
+                String why =
+                        exec.broken()
+                                ? "the connection was lost"
+                                : words == null
+                                        ? "/bin/sh did not respond within "
+                                                + OPEN_TIMEOUT.toSeconds()
+                                                + " s"
+                                        : "/bin/sh could not be started";
+                Failure failure =
+                        noShell(connection)
+                                .why(why)
+                                .evidence(
+                                        ShellQuoting.lastLines(
+                                                exec.rest(false) + exec.rest(true), 5));
+                throw exec.broken() ? failure.cause(new BrokeWhileOpening(null)) : failure;
+            }
+            open = true;
+            return new RemoteShell(connection, runAs, exec, nonce, process.get());
+        } finally {
+            if (!open) {
+                exec.abandon();
+            }
+        }
+    }
+
+    /** Whether opening a shell failed because the connection was lost at that moment. */
+    public static boolean isConnectionLoss(Failure failure) {
+        return failure.getCause() instanceof BrokeWhileOpening;
+    }
+
+    private static final class BrokeWhileOpening extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        BrokeWhileOpening(@Nullable IOException how) {
+            super("the connection was lost while opening a shell", how);
+        }
+    }
+
+    private static Failure noShell(SshConnection connection) {
+        return Failure.of(
+                        Failure.Kind.UNREACHABLE,
+                        "cannot open a shell on %s as %s"
+                                .formatted(connection.target().name(), connection.user()))
+                .help("try: " + connection.sshCommand() + " /bin/sh -c id");
+    }
+
+    /** Whether it can run another script. */
+    public boolean usable() {
+        return usable && connection.isAlive() && !exec.ended();
+    }
+
+    public RunAs rights() {
+        return runAs;
+    }
+
+    public SshConnection connection() {
+        return connection;
+    }
+
+    /** Returns the shell's process if a script did not finish and may still be running. */
+    public Optional<ShellProcessId> unfinished() {
+        return unfinished ? Optional.of(process) : Optional.empty();
+    }
+
+    public void close() {
+        usable = false;
+        exec.finish();
+    }
+
+    /**
+     * Runs a script.
+     *
+     * @param maxOutput the output limit per stream, in bytes
+     */
+    public ScriptOutput run(Script script, int maxOutput) throws Failure, InterruptedException {
+        List<ScriptOutput> one = new ArrayList<>();
+        run(List.of(script), maxOutput, one::add);
+        return one.getFirst();
+    }
+
+    /**
+     * Runs scripts in order. They are sent together, so the batch costs one round trip.
+     *
+     * @param maxOutput the output limit per script and stream, in bytes
+     * @param outputs receives each script's output as soon as it exits
+     */
+    public void run(List<Script> scripts, int maxOutput, Consumer<ScriptOutput> outputs)
+            throws Failure, InterruptedException {
+        StringBuilder text = new StringBuilder();
+        List<ScriptOutputParser> frames = new ArrayList<>();
+        begin(text);
+        String files = FileStatusBatch.ask(scripts);
+        text.append(files);
+        for (Script script : scripts) {
+            frames.add(frame(script, maxOutput, frames.size() + 1 == scripts.size(), text));
+        }
+        if (!files.isEmpty()) {
+            // Later scripts may modify these files.
+            text.append("unset ").append(FileStatusBatch.VARIABLE).append('\n');
+        }
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        Script current = scripts.getFirst();
+        long deadline = System.nanoTime() + current.deadline().toNanos();
+        usable = false;
+        unfinished = true;
+        try {
+            int sent = exec.send(bytes, bytes.length, current.deadline());
+            if (sent < bytes.length && !exec.ended()) {
+                throw timedOut(current);
+            }
+            for (int i = 0; i < frames.size(); i++) {
+                current = scripts.get(i);
+                ScriptOutput output = exec.await(frames.get(i), deadline);
+                if (output == null) {
+                    throw timedOut(current);
+                }
+                outputs.accept(output);
+                if (i + 1 < scripts.size()) {
+                    deadline = System.nanoTime() + scripts.get(i + 1).deadline().toNanos();
+                }
+            }
+            usable = true;
+            unfinished = false;
+        } catch (InterruptedException e) {
+            killUninterrupted();
+            throw e;
+        } catch (ScriptOutputParser.OutputTooLarge e) {
+            boolean _ = kill();
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "a script on %s printed more than %d MiB"
+                                    .formatted(connection.target().name(), maxOutput >> 20))
+                    .why("it was killed" + ShellQuoting.commandSuffix(current.text()))
+                    .help("reduce its output, or redirect it to a file");
+        } catch (ScriptOutputParser.Ended e) {
+            throw ended();
+        } finally {
+            if (!usable) {
+                exec.abandon();
+            }
+        }
+    }
+
+    /** Appends commands that print the next script's start marker on stdout and stderr. */
+    private void begin(StringBuilder text) {
+        String echo = "echo '" + mark(count + 1, "begin") + "'";
+        text.append(echo).append("; ").append(echo).append(" >&2\n");
+    }
+
+    private String mark(int script, String what) {
+        return "\n" + nonce + " " + script + " " + what;
+    }
+
+    /**
+     * Appends a script and its end marker. The next script's start marker is printed by the same
+     * {@code echo}, because every write becomes a separate packet.
+     */
+    private ScriptOutputParser frame(Script script, int maxOutput, boolean last, StringBuilder text)
+            throws Failure {
+        String begin = mark(++count, "begin");
+        String end = mark(count, "end");
+        String next = last ? "" : "\n" + mark(count + 1, "begin");
+        String code = code(script.text(), text);
+        text.append("(\n").append(ShellQuoting.body(script, code)).append(") </dev/null\n");
+        text.append("echo '").append(end).append(" '$?'").append(next).append("'; ");
+        text.append("echo '").append(end).append(next).append("' >&2\n");
+        return new ScriptOutputParser(
+                (begin + "\n").getBytes(StandardCharsets.US_ASCII),
+                end.getBytes(StandardCharsets.US_ASCII),
+                maxOutput);
+    }
+
+    /**
+     * Returns a shell word that expands to the script. Most tasks use one of a few long scripts, so
+     * these are stored in shell variables and sent only once.
+     */
+    private String code(String script, StringBuilder text) throws Failure {
+        if (script.length() < MIN_CACHED_LENGTH) {
+            return ShellQuoting.quoted(script);
+        }
+        String name = cachedScripts.get(script);
+        if (name == null) {
+            if (script.contains(Script.ID)) {
+                text.append(": \"${").append(Script.ID).append(":=$(id 2>/dev/null)}\"\n");
+            }
+            name = "rappel_text_" + cachedScripts.size();
+            text.append(name).append('=').append(ShellQuoting.quoted(script)).append('\n');
+            cachedScripts.put(script, name);
+        }
+        return "\"$" + name + "\"";
+    }
+
+    private Failure timedOut(Script script) throws InterruptedException {
+        String printed = exec.rest(false) + exec.rest(true);
+        boolean gone = kill();
+        if (!gone && !(script.impact() instanceof Script.Impact.Any)) {
+            return Failure.of(
+                            Failure.Kind.UNREACHABLE,
+                            connection.target().name() + " stopped responding")
+                    .why(
+                            "a read-only command did not finish within %s s"
+                                    .formatted(seconds(script.deadline())))
+                    .help("check its console: the host or one of its disks may be hung");
+        }
+        return Failure.of(
+                        Failure.Kind.FAILED,
+                        "a script on %s did not finish within %s s"
+                                .formatted(connection.target().name(), seconds(script.deadline())))
+                .why(
+                        (gone
+                                        ? "it was killed, along with its child processes"
+                                        : "it could not be killed and may still be running")
+                                + ShellQuoting.commandSuffix(script.text()))
+                .evidence(
+                        ShellQuoting.lastLines(printed, 8).stream()
+                                .filter(line -> !line.contains(nonce))
+                                .toList());
+    }
+
+    private static String seconds(Duration time) {
+        return time.toMillis() % 1000 == 0
+                ? Long.toString(time.toSeconds())
+                : Double.toString(time.toMillis() / 1000.0);
+    }
+
+    private Failure ended() {
+        if (exec.broken() || !connection.isAlive()) {
+            return Failure.of(
+                            Failure.Kind.UNREACHABLE,
+                            "lost the connection to %s while a script was running"
+                                    .formatted(connection.target().name()))
+                    .why("it is not known whether the script finished")
+                    .help("check whether the host is up");
+        }
+        return Failure.of(
+                        Failure.Kind.FAILED,
+                        "the shell on %s exited while a script was running"
+                                .formatted(connection.target().name()))
+                .why("it was killed; it is not known whether the script finished")
+                .evidence(ShellQuoting.lastLines(exec.rest(true), 5));
+    }
+
+    private void killUninterrupted() {
+        try {
+            boolean _ = kill();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Runs a script that kills another script. If it hangs too, no further kill is attempted. */
+    public boolean runKillScript(Script script) throws InterruptedException {
+        isKiller = true;
+        try {
+            return run(script, MAX_OUTPUT_BYTES).status() == 0;
+        } catch (Failure e) {
+            return false;
+        }
+    }
+
+    /** Kills the running script and its descendants; returns false if that fails or times out. */
+    private boolean kill() throws InterruptedException {
+        boolean gone =
+                !isKiller && connection.isAlive() && ProcessTree.kill(connection, runAs, process);
+        unfinished = !gone;
+        return gone;
+    }
+}

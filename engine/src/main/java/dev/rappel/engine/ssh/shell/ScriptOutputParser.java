@@ -1,0 +1,75 @@
+package dev.rappel.engine.ssh.shell;
+
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** Extracts one script's stdout and stderr from between their markers. */
+final class ScriptOutputParser implements RemoteCommand.OutputCondition<ScriptOutput> {
+    /** The shell exited before the script's end marker. */
+    static final class Ended extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Ended() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** The script exceeded the output limit. */
+    static final class OutputTooLarge extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        OutputTooLarge() {
+            super(null, null, false, false);
+        }
+    }
+
+    private final byte[] begin;
+    private final byte[] end;
+    private final int maxBytes;
+    private boolean outBegun;
+    private boolean errBegun;
+
+    ScriptOutputParser(byte[] begin, byte[] end, int maxBytes) {
+        this.begin = begin;
+        this.end = end;
+        this.maxBytes = maxBytes;
+    }
+
+    @Override
+    public @Nullable ScriptOutput at(PendingBytes out, PendingBytes err) {
+        outBegun = outBegun || begun(out);
+        errBegun = errBegun || begun(err);
+        int outEnd = outBegun ? out.find(end) : -1;
+        int errEnd = errBegun ? err.find(end) : -1;
+        int line = outEnd < 0 ? -1 : out.lineEnd(outEnd + 1);
+        if (line >= 0 && errEnd >= 0 && err.lineEnd(errEnd + 1) >= 0) {
+            String status =
+                    new String(out.copy(outEnd + end.length, line), StandardCharsets.US_ASCII)
+                            .strip();
+            ScriptOutput output =
+                    new ScriptOutput(
+                            Integer.parseInt(status), out.copy(0, outEnd), err.copy(0, errEnd));
+            out.drop(line + 1);
+            err.drop(err.lineEnd(errEnd + 1) + 1);
+            return output;
+        }
+        if (out.size() > maxBytes + 4096 || err.size() > maxBytes + 4096) {
+            out.drop(out.size());
+            err.drop(err.size());
+            throw new OutputTooLarge();
+        }
+        if (out.ended() || err.ended()) {
+            throw new Ended();
+        }
+        return null;
+    }
+
+    private boolean begun(PendingBytes stream) {
+        int at = stream.find(begin);
+        if (at < 0) {
+            return false;
+        }
+        stream.drop(at + begin.length);
+        return true;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.rappel.engine.ssh.transport;
+
+import dev.rappel.engine.ssh.config.SshTarget;
+import dev.rappel.engine.text.Failure;
+import java.time.Duration;
+
+/** Opens SSH connections. Thread-safe. */
+public interface ConnectionFactory {
+    /**
+     * Connects and authenticates.
+     *
+     * @param deadline the overall timeout, including all jump hosts
+     * @throws Failure of kind UNREACHABLE, with a suggested fix
+     */
+    SshConnection connect(SshTarget target, Duration deadline) throws Failure, InterruptedException;
+}

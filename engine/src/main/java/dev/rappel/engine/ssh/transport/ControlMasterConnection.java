@@ -1,0 +1,68 @@
+package dev.rappel.engine.ssh.transport;
+
+import dev.rappel.engine.ssh.config.SshSettings;
+import dev.rappel.engine.ssh.config.SshTarget;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A connection to a jump host that the user's own ssh keeps open ({@code ControlMaster} in
+ * ssh_config(5)). Used when Rappel cannot authenticate itself, for example because the host
+ * requires a one-time code.
+ *
+ * @param arguments the ssh arguments before the host name
+ */
+record ControlMasterConnection(List<String> arguments, String host) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    ControlMasterConnection {
+        arguments = List.copyOf(arguments);
+    }
+
+    /**
+     * Uses the arguments that ssh itself uses for {@code ProxyJump}, because the socket path
+     * depends on them.
+     */
+    static ControlMasterConnection to(SshTarget jump) {
+        List<String> command = new ArrayList<>(jump.arguments());
+        jump.user().ifPresent(u -> command.addAll(List.of("-l", u)));
+        jump.port().ifPresent(p -> command.addAll(List.of("-p", Integer.toString(p))));
+        return new ControlMasterConnection(command, jump.address());
+    }
+
+    boolean isOpen() throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of("ssh", "-O", "check"));
+        command.addAll(arguments);
+        command.addAll(List.of("--", host));
+        try {
+            Process check =
+                    new ProcessBuilder(command)
+                            .redirectInput(Redirect.from(new File("/dev/null")))
+                            .redirectOutput(Redirect.DISCARD)
+                            .redirectError(Redirect.DISCARD)
+                            .start();
+            try {
+                return check.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        && check.exitValue() == 0;
+            } finally {
+                check.destroyForcibly();
+            }
+        } catch (IOException e) {
+            // ssh is not installed.
+            return false;
+        }
+    }
+
+    /** Returns a proxy command to the next hop; it never prompts. */
+    String proxyCommandTo(SshSettings next) {
+        List<String> command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
+        command.addAll(arguments);
+        command.addAll(List.of("-W", "[" + next.address() + "]:" + next.port(), "--", host));
+        return String.join(" ", command.stream().map(ConnectFailureExplainer::quoted).toList());
+    }
+}

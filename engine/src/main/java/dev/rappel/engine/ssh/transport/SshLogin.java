@@ -1,0 +1,157 @@
+package dev.rappel.engine.ssh.transport;
+
+import dev.rappel.engine.ssh.keys.LoginKey;
+import dev.rappel.engine.value.Value;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.transport.TransportException;
+import net.schmizz.sshj.userauth.UserAuthException;
+import net.schmizz.sshj.userauth.method.AuthKeyboardInteractive;
+import net.schmizz.sshj.userauth.method.AuthMethod;
+import net.schmizz.sshj.userauth.method.AuthNone;
+import net.schmizz.sshj.userauth.method.AuthPassword;
+import net.schmizz.sshj.userauth.method.PasswordResponseProvider;
+import net.schmizz.sshj.userauth.password.PasswordFinder;
+import net.schmizz.sshj.userauth.password.PasswordUtils;
+
+/**
+ * Authenticates on one connection. Offers only methods that the host allows, because each attempt
+ * counts toward {@code MaxAuthTries}, at which the host disconnects.
+ */
+final class SshLogin {
+    private static final String PUBLIC_KEY = "publickey";
+
+    /** sshd's disconnect message at {@code MaxAuthTries}. */
+    private static final String TOO_MANY = "Too many authentication failures";
+
+    /**
+     * The prompts that are answered with the password; the same rule as sshpass, which Ansible
+     * uses.
+     */
+    private static final Pattern PROMPT = Pattern.compile(".*assword.*", Pattern.DOTALL);
+
+    private final String user;
+    private final List<String> tried = new CopyOnWriteArrayList<>();
+    private volatile Collection<String> allowed = List.of();
+    private final AtomicInteger keys = new AtomicInteger();
+    private volatile boolean hadPartialSuccess;
+    private volatile boolean ended;
+
+    SshLogin(String user) {
+        this.user = user;
+    }
+
+    /** The login methods that were offered to the host. */
+    List<String> tried() {
+        return tried;
+    }
+
+    /** The number of keys that were offered. */
+    int keys() {
+        return keys.get();
+    }
+
+    /** Returns the authentication methods that the host allows; empty if it has not listed them. */
+    Collection<String> allowed() {
+        return allowed;
+    }
+
+    /** Whether another key could succeed on a new connection. */
+    boolean takesKeys() {
+        return allowed.isEmpty() || allowed.contains(PUBLIC_KEY);
+    }
+
+    /** Whether the host reported partial success and requires another method. */
+    boolean hadPartialSuccess() {
+        return hadPartialSuccess;
+    }
+
+    /**
+     * Tries the credentials in order.
+     *
+     * @return whether authentication succeeded
+     */
+    boolean authenticate(SSHClient client, List<LoginKey> credentials, Optional<Value.Secret> password)
+            throws IOException {
+        // The "none" method only queries the allowed methods. With keys alone, the first key does
+        // that.
+        if ((credentials.isEmpty() || password.isPresent()) && accepted(client, new AuthNone())) {
+            return true;
+        }
+        for (LoginKey key : credentials) {
+            if (!allows(PUBLIC_KEY)) {
+                break;
+            }
+            tried.add(key.name());
+            int _ = keys.incrementAndGet();
+            if (accepted(client, new KeyLogin(key))) {
+                return true;
+            }
+        }
+        if (password.isPresent() && (allows("password") || allows("keyboard-interactive"))) {
+            tried.add(ConnectFailureExplainer.PASSWORD);
+            if (allows("password")) {
+                if (accepted(client, new AuthPassword(finder(password.get())))) {
+                    return true;
+                } else if (!hadPartialSuccess) {
+                    // keyboard-interactive checks the same account, and a second failure could lock
+                    // it.
+                    return false;
+                }
+            }
+            return allows("keyboard-interactive")
+                    && accepted(
+                            client,
+                            new AuthKeyboardInteractive(
+                                    new PasswordResponseProvider(finder(password.get()), PROMPT)));
+        }
+        return false;
+    }
+
+    /** Whether the host currently allows the method; true until it has listed its methods. */
+    private boolean allows(String method) {
+        return !ended && (allowed.isEmpty() || allowed.contains(method));
+    }
+
+    private static PasswordFinder finder(Value.Secret password) {
+        return PasswordUtils.createOneOff(
+                password.reveal() instanceof Value.Scalar text
+                        ? text.written().toCharArray()
+                        : new char[0]);
+    }
+
+    private boolean accepted(SSHClient client, AuthMethod method) throws IOException {
+        try {
+            client.auth(user, method);
+            return true;
+        } catch (UserAuthException | TransportException e) {
+            boolean over = isTooManyFailures(e);
+            ended = over || isTransportError(e);
+            if (ended && !over && allowed.isEmpty()) {
+                // The connection failed before any credential was rejected.
+                throw e;
+            }
+            if (!ended) {
+                allowed = List.copyOf(client.getUserAuth().getAllowedMethods());
+                hadPartialSuccess = client.getUserAuth().hadPartialSuccess();
+            }
+            return false;
+        }
+    }
+
+    private static boolean isTooManyFailures(Throwable error) {
+        return String.valueOf(error.getMessage()).contains(TOO_MANY)
+                || (error.getCause() != null && isTooManyFailures(error.getCause()));
+    }
+
+    private static boolean isTransportError(Throwable error) {
+        return error instanceof TransportException
+                || (error.getCause() != null && isTransportError(error.getCause()));
+    }
+}

@@ -1,0 +1,32 @@
+package dev.rappel.modules.command;
+
+import java.util.Optional;
+
+/**
+ * The state of a command on a host.
+ *
+ * @param need whether it needs to run
+ * @param ran its result, once it has run
+ */
+public record CommandState(Need need, Optional<Ran> ran) {
+    /** Whether a command needs to run. */
+    sealed interface Need {
+        /** No condition skips the command. */
+        record Yes() implements Need {}
+
+        /** A condition on the host skips the command. */
+        record No(String why) implements Need {}
+
+        /** The working directory does not exist. */
+        record MissingDirectory(String folder) implements Need {}
+    }
+
+    /**
+     * The result of a command that has run.
+     *
+     * @param status the exit status
+     * @param start the start time in UTC, in ISO 8601 format
+     * @param seconds the run time, including the round trip to the host
+     */
+    record Ran(int status, String out, String err, String start, double seconds) {}
+}

@@ -1,0 +1,101 @@
+package dev.rappel.modules.file;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathChangeSteps;
+import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathPrediction;
+import dev.rappel.modules.file.path.PathQuery;
+import dev.rappel.modules.file.path.PathState;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** Creates, changes or removes a file, directory or link. */
+public final class FileModule implements Module<FileArguments, PathState> {
+    @Override
+    public ModuleSpec<FileArguments> spec() {
+        return FileSpecs.FILE;
+    }
+
+    private static HostPath path(ModuleCall<FileArguments> call) {
+        return HostPath.of("path", call.args().path());
+    }
+
+    private static PathChangePlanner change(ModuleCall<FileArguments> call) {
+        return new PathChangePlanner(path(call), call.args());
+    }
+
+    @Override
+    public ObservationMethod<PathState> observe(ModuleCall<FileArguments> call) {
+        FileArguments args = call.args();
+        PathQuery query =
+                new PathQuery(
+                        path(call),
+                        follows(args),
+                        Optional.empty(),
+                        args.rights(),
+                        args.recurse() || args.kind() == FileArguments.State.ABSENT);
+        return new ObservationMethod.Scripted<>(query.script(), query::read);
+    }
+
+    /** Whether a symbolic link at the path itself is followed. */
+    private static boolean follows(FileArguments args) {
+        return switch (args.kind()) {
+            case FILE, TOUCH, DIRECTORY -> args.follow();
+            case LINK, ABSENT -> false;
+        };
+    }
+
+    @Override
+    public PathState predict(
+            PathState observed, ModuleCall<FileArguments> call, List<Act> earlier) {
+        PathState state = PathPrediction.of(observed, path(call), follows(call.args()), earlier);
+        return call.args().recurse()
+                        && state.place().filter(p -> PathPrediction.mayFill(p, earlier)).isPresent()
+                ? state.filledLater()
+                : state;
+    }
+
+    @Override
+    public Change<PathState> diff(PathState state, ModuleCall<FileArguments> call) {
+        return change(call).diff(state);
+    }
+
+    @Override
+    public Undo undo(
+            PathState before, ModuleCall<FileArguments> call, Change.Some<PathState> change) {
+        return change(call).undo(before);
+    }
+
+    @Override
+    public Value.MapValue result(PathState state, ModuleCall<FileArguments> call) {
+        SequencedMap<String, Value> fields = new LinkedHashMap<>();
+        fields.put("path", new Value.Text(path(call).text()));
+        fields.put(
+                "state",
+                new Value.Text(
+                        switch (state.at()) {
+                            case PathEntry.Absent _ -> "absent";
+                            case PathEntry.Directory _ -> "directory";
+                            case PathEntry.Link _ -> "link";
+                            case PathEntry.RegularFile _, PathEntry.Other _ -> "file";
+                        }));
+        state.at()
+                .permissions()
+                .ifPresent(owned -> {
+                    fields.put("owner", new Value.Text(owned.user()));
+                    fields.put("group", new Value.Text(owned.group()));
+                    fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
+                });
+        return new Value.MapValue(fields);
+    }
+}

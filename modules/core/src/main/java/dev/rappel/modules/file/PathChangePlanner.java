@@ -1,0 +1,371 @@
+package dev.rappel.modules.file;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.file.path.FileEffect;
+import dev.rappel.modules.file.path.FileOwnership;
+import dev.rappel.modules.file.path.FilePlacement;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathChangeSteps;
+import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.PlannedLink;
+import dev.rappel.modules.file.path.UploadedContent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Plans the changes that {@code file} makes to a path, and their rollback. */
+record PathChangePlanner(HostPath path, FileArguments args) {
+    private static final int DEFAULT_MODE = 0755;
+
+    /** The maximum number of entries whose permissions are recorded for rollback. */
+    private static final int MAX_RECORDED_ENTRIES = 2000;
+
+    Change<PathState> diff(PathState state) {
+        if (state.place().isEmpty()) {
+            return FileOwnership.unpredictable(path).blocked();
+        }
+        if (args.kind() == FileArguments.State.ABSENT) {
+            return absent(state);
+        }
+        Optional<FileOwnership.Obstacle> unknown = args.rights().obstacle(state);
+        if (unknown.isPresent()) {
+            return unknown.get().blocked();
+        }
+        return switch (args.kind()) {
+            case FILE -> file(state);
+            case TOUCH ->
+                    state.at() instanceof PathEntry.Absent ? empty().diff(state) : file(state);
+            case DIRECTORY -> directory(state);
+            case LINK -> link(state, args.src().orElse(""));
+            case ABSENT -> throw new IllegalStateException("handled above");
+        };
+    }
+
+    private Change<PathState> absent(PathState state) {
+        if (state.at() instanceof PathEntry.Absent) {
+            return new Change.None<>();
+        }
+        if (!state.mayReplace()) {
+            return FileOwnership.unwritable(path, state).blocked();
+        }
+        if (!state.within().isEmpty()) {
+            return new Change.Blocked<>(
+                    "`%s` may not remove the contents of %s"
+                            .formatted(state.me().user(), state.within().getFirst().path()),
+                    "add `become: true` to the task");
+        }
+        Act act =
+                Act.quiet(
+                                Act.Kind.REMOVE,
+                                path.text(),
+                                state.at().noun(),
+                                PathChangeSteps.aside(path))
+                        .having(List.of(new FileEffect.Removed(path)))
+                        .detailing(Map.of("before", summary(state.at())));
+        return some(act, state.at(new PathEntry.Absent()));
+    }
+
+    /** Summarizes an entry for the details of an act. */
+    private static String summary(PathEntry entry) {
+        return switch (entry) {
+            case PathEntry.Absent _ -> "absent";
+            case PathEntry.RegularFile _ -> "file";
+            case PathEntry.Directory _ -> "directory";
+            case PathEntry.Link link -> "link:" + link.target();
+            case PathEntry.Other _ -> "other";
+        };
+    }
+
+    private static Change<PathState> some(Act act, PathState expected) {
+        return new Change.Some<>(List.of(expected.placed(act)), expected, Set.of());
+    }
+
+    private Change<PathState> wrongKind(PathState state) {
+        return new Change.Blocked<>(
+                path.text() + " is " + state.at().noun(),
+                "remove it in an earlier task: `file: {path: " + path.text() + ", state: absent}`",
+                Change.Lifted.BY_PROGRAMS);
+    }
+
+    /** The empty file that {@code state: touch} creates. */
+    private FilePlacement empty() {
+        return new FilePlacement(
+                path,
+                UploadedContent.of(new Value.Text("")),
+                args.rights(),
+                Optional.empty(),
+                false);
+    }
+
+    private Change<PathState> file(PathState state) {
+        return switch (state.at()) {
+            case PathEntry.Absent _ ->
+                    new Change.Blocked<>(
+                            "there is no file " + path.text(),
+                            "create it with `copy` or `template`; `file` only sets its permissions",
+                            Change.Lifted.BY_PROGRAMS);
+            case PathEntry.Directory folder when allowsDirectory() -> rights(state, folder.owned());
+            case PathEntry.Directory _, PathEntry.Link _ ->
+                    new Change.Blocked<>(
+                            path.text() + " is " + state.at().noun(),
+                            "use `state: directory` or `state: link`",
+                            Change.Lifted.BY_PROGRAMS);
+            case PathEntry.RegularFile plain -> rights(state, plain.owned());
+            case PathEntry.Other other -> rights(state, other.owned());
+        };
+    }
+
+    /** Whether the task sets permissions regardless of the entry's type. */
+    private boolean allowsDirectory() {
+        return args.state().isEmpty() || args.kind() == FileArguments.State.TOUCH;
+    }
+
+    private Change<PathState> directory(PathState state) {
+        return switch (state.at()) {
+            case PathEntry.Absent _ -> {
+                if (!state.above().isDirectory()) {
+                    yield new Change.Blocked<>(
+                            state.above().path().text() + " is not a directory",
+                            "correct `path`",
+                            Change.Lifted.BY_PROGRAMS);
+                }
+                if (!state.mayReplace()) {
+                    yield FileOwnership.unwritable(path, state).blocked();
+                }
+                PathEntry.Owned owned = args.rights().fresh(state, DEFAULT_MODE);
+                Act act =
+                        Act.quiet(
+                                        Act.Kind.CREATE,
+                                        path.text(),
+                                        "new directory, " + FileOwnership.describe(owned),
+                                        PathChangeSteps.directory(path, owned))
+                                .having(List.of(new FileEffect.DirectoryCreated(path, owned)));
+                yield some(act, state.at(new PathEntry.Directory(owned)));
+            }
+            case PathEntry.Directory folder -> rights(state, folder.owned());
+            case PathEntry.RegularFile _, PathEntry.Link _, PathEntry.Other _ -> wrongKind(state);
+        };
+    }
+
+    private Change<PathState> link(PathState state, String target) {
+        PathEntry.Owned owned = args.rights().fresh(state, 0777);
+        String description =
+                switch (state.at()) {
+                    case PathEntry.Absent _ -> "link → " + target;
+                    case PathEntry.Link(var _, String now) ->
+                            now.equals(target) ? "" : "link " + now + " → " + target;
+                    case PathEntry.RegularFile _ when args.force() -> "a file → a link to " + target;
+                    case PathEntry.RegularFile _, PathEntry.Directory _, PathEntry.Other _ -> "no";
+                };
+        if (description.equals("no")) {
+            return state.at() instanceof PathEntry.RegularFile
+                    ? new Change.Blocked<>(
+                            path.text() + " is a file",
+                            "set `force: true` to replace it with the link",
+                            Change.Lifted.BY_PROGRAMS)
+                    : wrongKind(state);
+        }
+        List<Step> steps = new ArrayList<>();
+        if (state.at() instanceof PathEntry.RegularFile) {
+            steps.add(PathChangeSteps.aside(path));
+        }
+        List<String> descriptions = new ArrayList<>();
+        if (!description.isEmpty()) {
+            if (!state.hasParentDirectory()) {
+                return new Change.Blocked<>(
+                        "there is no directory " + path.parent().text(),
+                        "create it first",
+                        Change.Lifted.BY_PROGRAMS);
+            }
+            if (!state.mayReplace()) {
+                return FileOwnership.unwritable(path, state).blocked();
+            }
+            descriptions.add(description);
+            steps.add(PathChangeSteps.link(path, target));
+        }
+        // A recreated link belongs to the task's user; its mode is irrelevant.
+        PathEntry.Owned now =
+                state.at() instanceof PathEntry.Link link && description.isEmpty()
+                        ? link.owned()
+                        : state.own(0777);
+        PathEntry.Owned then =
+                description.isEmpty() ? args.rights().on(now, state).mode(now.mode()) : owned;
+        boolean chown = now.uid() != then.uid() || now.gid() != then.gid();
+        if (description.isEmpty()) {
+            descriptions.addAll(FileOwnership.differences(now, then));
+        } else if (chown || !(state.at() instanceof PathEntry.Link)) {
+            descriptions.add(FileOwnership.names(then));
+        }
+        // Whether a new link inherits a setgid directory's group depends on where it is staged.
+        if (chown || (!description.isEmpty() && state.above().inheritedGroup().isPresent())) {
+            Optional<FileOwnership.Obstacle> forbidden =
+                    FileOwnership.forbidden(path, now, then, state);
+            if (forbidden.isPresent()) {
+                return forbidden.get().blocked();
+            }
+            steps.add(PathChangeSteps.run(PathChangeSteps.LINK_OWNER, path.text(), then.ids()));
+        }
+        if (steps.isEmpty()) {
+            return new Change.None<>();
+        }
+        Act.Kind kind = state.at() instanceof PathEntry.Absent ? Act.Kind.CREATE : Act.Kind.CHANGE;
+        return some(
+                Act.quiet(
+                                kind,
+                                path.text(),
+                                String.join(", ", descriptions),
+                                steps.toArray(Step[]::new))
+                        .having(
+                                description.isEmpty()
+                                        ? List.of()
+                                        : List.of(new PlannedLink(path.text(), target)))
+                        .detailing(
+                                Map.of(
+                                        "before",
+                                        summary(state.at()),
+                                        "target",
+                                        target,
+                                        "permissions",
+                                        FileOwnership.summary(then))),
+                state.at(new PathEntry.Link(then, target)));
+    }
+
+    private Change<PathState> rights(PathState state, PathEntry.Owned now) {
+        if (state.withinLater()) {
+            return new Change.Blocked<>(
+                    "earlier tasks may add files to " + path.text(),
+                    "run those first",
+                    Change.Lifted.BY_ACTS);
+        }
+        PathEntry.Owned then = args.rights().on(now, state);
+        List<String> descriptions = FileOwnership.differences(now, then);
+        Optional<FileOwnership.Obstacle> forbidden =
+                FileOwnership.forbidden(path, now, then, state);
+        if (forbidden.isPresent()) {
+            return forbidden.get().blocked();
+        }
+        List<Step> steps = new ArrayList<>();
+        List<FileEffect> effects = new ArrayList<>();
+        if (!descriptions.isEmpty()) {
+            steps.add(PathChangeSteps.setPermissions(path, then));
+            effects.add(new FileEffect.PermissionsSet(path, then));
+        }
+        if (!state.within().isEmpty()) {
+            int count = state.within().size();
+            descriptions.add(
+                    (state.withinCut() ? "more than " : "")
+                            + count
+                            + (count == 1 ? " entry" : " entries")
+                            + " in it");
+            steps.add(
+                    PathChangeSteps.within(
+                            path,
+                            args.mode().map(m -> PathChangeSteps.octal(m.bits())).orElse(""),
+                            owner(state)));
+            effects.add(new FileEffect.PermissionsSetRecursively(path, owner(state)));
+        }
+        if (steps.isEmpty()) {
+            return new Change.None<>();
+        }
+        return some(
+                Act.quiet(
+                                Act.Kind.CHANGE,
+                                path.text(),
+                                String.join(", ", descriptions) + describeLinkTarget(state),
+                                steps.toArray(Step[]::new))
+                        .having(effects)
+                        .detailing(
+                                Map.of(
+                                        "permissions_before",
+                                        FileOwnership.summary(now),
+                                        "permissions",
+                                        FileOwnership.summary(then),
+                                        "recursive",
+                                        Boolean.toString(!state.within().isEmpty()))),
+                state.at(state.at().with(then)).settled());
+    }
+
+    /** Names the link target whose permissions change, if the path is a link. */
+    private String describeLinkTarget(PathState state) {
+        return state.place()
+                .filter(place -> !place.equals(path))
+                .map(place -> ", on the link's target " + place.text())
+                .orElse("");
+    }
+
+    private static String owner(PathState state) {
+        String owner = state.owner().map(o -> Long.toString(o.uid())).orElse("");
+        return owner + state.group().map(g -> ":" + g.gid()).orElse("");
+    }
+
+    Undo undo(PathState before) {
+        if (args.kind() == FileArguments.State.TOUCH && before.at() instanceof PathEntry.Absent) {
+            return empty().undo(before);
+        }
+        boolean more = before.withinCut() || before.within().size() > MAX_RECORDED_ENTRIES;
+        if (args.kind() != FileArguments.State.ABSENT && more) {
+            return new Undo.Impossible(
+                    "the permissions of more than "
+                            + MAX_RECORDED_ENTRIES
+                            + " entries in "
+                            + path.text()
+                            + " are not recorded for rollback");
+        }
+        return new Undo.Steps(
+                rollbackSteps(before),
+                List.of(),
+                args.kind() == FileArguments.State.ABSENT || isReplacedByLink(before)
+                        ? List.of(PathChangeSteps.forget(path))
+                        : List.of());
+    }
+
+    private boolean isReplacedByLink(PathState before) {
+        return args.kind() == FileArguments.State.LINK && before.at() instanceof PathEntry.RegularFile;
+    }
+
+    private List<Step> linkBack(PathState before, String written) {
+        if (before.at() instanceof PathEntry.Link(var owned, String target)) {
+            return List.of(
+                    PathChangeSteps.linkBack(path, target, written),
+                    PathChangeSteps.run(PathChangeSteps.LINK_OWNER, path.text(), owned.ids()));
+        }
+        Step gone = PathChangeSteps.run(PathChangeSteps.REMOVE_LINK, path.text(), written);
+        return isReplacedByLink(before)
+                ? List.of(gone, PathChangeSteps.asideBack(path))
+                : List.of(gone);
+    }
+
+    private List<Step> rollbackSteps(PathState before) {
+        return switch (args.kind()) {
+            case ABSENT -> List.of(PathChangeSteps.asideBack(path));
+            case LINK -> linkBack(before, args.src().orElse(""));
+            case FILE, TOUCH, DIRECTORY -> {
+                if (before.at() instanceof PathEntry.Absent) {
+                    yield List.of(
+                            PathChangeSteps.run(
+                                    PathChangeSteps.REMOVE_DIRECTORIES,
+                                    before
+                                            .place()
+                                            .orElse(path)
+                                            .missing(before.above().path())
+                                            .stream()
+                                            .map(HostPath::text)
+                                            .toArray(String[]::new)));
+                }
+                List<Step> steps = new ArrayList<>();
+                if (!before.within().isEmpty()) {
+                    steps.add(PathChangeSteps.withinBack(before.within()));
+                }
+                before.at().permissions().ifPresent(o -> steps.add(PathChangeSteps.setPermissions(path, o)));
+                yield List.copyOf(steps);
+            }
+        };
+    }
+}

@@ -1,0 +1,237 @@
+package dev.rappel.modules.file.archive;
+
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The entries of an archive.
+ *
+ * @param sha256 the hash of the concatenated contents of its files
+ * @param owners the distinct owners of a tar's entries; none for a zip
+ */
+record ArchiveListing(List<Entry> entries, String sha256, List<Owner> owners) {
+    static final ArchiveListing EMPTY = new ArchiveListing(List.of(), "", List.of());
+
+    /**
+     * An owner as recorded in a tar. tar restores the name if it exists on the host, and otherwise
+     * the ID.
+     */
+    record Owner(String user, String uid, String group, String gid) {}
+
+    private static final Pattern NAMED_LINE =
+            Pattern.compile("named \\S+ ([^/]+)/(.+?) +\\d+ \\S+ \\S+ (\".*)");
+    private static final Pattern NUMERIC_LINE =
+            Pattern.compile("\\S+ (\\d+)/(\\d+) +\\d+ \\S+ \\S+ (\".*)");
+
+    /**
+     * An archive entry.
+     *
+     * @param type as printed by ls: {@code -}, {@code d} or {@code l}; {@code h} for a hard link
+     * @param target the target of a symbolic or hard link
+     */
+    record Entry(char type, int mode, long size, String name, String target) {}
+
+    /** Matches the generic line that tar prints after the actual error. */
+    private static final Pattern TAR_EXIT_LINE =
+            Pattern.compile("exiting now|Exiting with failure status");
+
+    private static final Pattern LINE =
+            Pattern.compile(
+                    "([-a-zA-Z])([-rwxsStT]{9})\\S* +\\S+ +(\\d+) \\S+ \\S+ \"((?:[^\"\\\\]|\\\\.)*)\"/?"
+                            + "(?: (?:->|link to) \"((?:[^\"\\\\]|\\\\.)*)\")?");
+    private static final Pattern ZIP_LINE =
+            Pattern.compile("([-dl?])(\\S{6,9}) +\\S+ +\\S+ +(\\d+) +\\S+ +\\S+ +\\S+ +\\S+ (.*)");
+
+    private static final ReentrantLock CACHE_LOCK = new ReentrantLock();
+    private static final Map<List<String>, ArchiveListing> CACHE = new HashMap<>();
+
+    /** Lists a local archive. The result is cached for all hosts. */
+    static ArchiveListing here(UnarchiveArguments args, FileContent.Local archive)
+            throws Failure, InterruptedException {
+        List<String> key = new ArrayList<>(List.of(archive.sha256()));
+        key.addAll(args.selectionArguments());
+        CACHE_LOCK.lockInterruptibly();
+        try {
+            ArchiveListing known = CACHE.get(key);
+            if (known == null) {
+                known = of(args, LocalShell.run(args.listing(archive.file().toString())));
+                CACHE.put(key, known);
+            }
+            return known;
+        } finally {
+            CACHE_LOCK.unlock();
+        }
+    }
+
+    /** Parses the result of {@link UnarchiveArguments#listing}. */
+    static ArchiveListing of(UnarchiveArguments args, ScriptResult reply) throws Failure {
+        ArchiveListing listing = read(args.isZip(), reply.out());
+        if (!reply.ok() || listing.entries.isEmpty()) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot read the archive " + args.archive())
+                    .why(
+                            reply.ok()
+                                    ? "it is empty"
+                                    : reply.lines().stream()
+                                            .filter(line -> !TAR_EXIT_LINE.matcher(line).find())
+                                            .reduce("", (_, last) -> last))
+                    .evidence(reply.lastLines());
+        }
+        return listing;
+    }
+
+    /** Parses a tar or zip listing. */
+    static ArchiveListing read(boolean zip, String printed) {
+        List<Entry> entries = new ArrayList<>();
+        String sha256 = "";
+        for (String line : printed.lines().toList()) {
+            Matcher found = (zip ? ZIP_LINE : LINE).matcher(line);
+            if (found.matches()) {
+                String name = zip ? found.group(4) : unquoted(found.group(4));
+                // Zips created on non-Unix systems record neither type nor mode.
+                char type = zip && name.endsWith("/") ? 'd' : found.group(1).charAt(0);
+                Entry entry =
+                        new Entry(
+                                type == '?' ? '-' : type,
+                                mode(found.group(2)),
+                                Long.parseLong(found.group(3)),
+                                normalize(name),
+                                zip || found.group(5) == null ? "" : unquoted(found.group(5)));
+                // Options such as --strip-components can leave the name empty.
+                if (!entry.name.isEmpty()) {
+                    entries.add(entry);
+                }
+            }
+            if (!line.startsWith("named ")) {
+                sha256 = line;
+            }
+        }
+        return new ArchiveListing(
+                List.copyOf(entries), sha256.split(" ", 2)[0], zip ? List.of() : owners(printed));
+    }
+
+    /** Pairs the ids of the first listing with the names of the second, by entry. */
+    private static List<Owner> owners(String printed) {
+        Map<String, Matcher> namesByEntry = new HashMap<>();
+        printed.lines()
+                .map(NAMED_LINE::matcher)
+                .filter(Matcher::matches)
+                .forEach(line -> namesByEntry.put(line.group(3), line));
+        Map<String, Owner> ownersByIds = new LinkedHashMap<>();
+        for (Matcher line :
+                printed.lines().map(NUMERIC_LINE::matcher).filter(Matcher::matches).toList()) {
+            String uid = line.group(1);
+            String gid = line.group(2);
+            Matcher names = namesByEntry.get(line.group(3));
+            if (names == null) {
+                ownersByIds.putIfAbsent(uid + ":" + gid, new Owner(uid, uid, gid, gid));
+            } else {
+                ownersByIds.put(
+                        uid + ":" + gid, new Owner(names.group(1), uid, names.group(2), gid));
+            }
+        }
+        return List.copyOf(ownersByIds.values());
+    }
+
+    /** Strips a leading {@code ./} and trailing slashes. */
+    private static String normalize(String name) {
+        return name.replaceFirst("^(\\./+)+", "").replaceFirst("(?:^\\.)?/*$", "");
+    }
+
+    private static int mode(String flags) {
+        if (flags.length() != 9) {
+            return -1;
+        }
+        int mode = 0;
+        for (int i = 0; i < 9; i++) {
+            char symbol = flags.charAt(i);
+            mode |= symbol == '-' || symbol == 'S' || symbol == 'T' ? 0 : 0400 >> i;
+            mode |= i % 3 == 2 && "sStT".indexOf(symbol) >= 0 ? 04000 >> (i / 3) : 0;
+        }
+        return mode;
+    }
+
+    /** Decodes a C-quoted name, in which non-ASCII bytes are octal escapes. */
+    private static String unquoted(String written) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (int i = 0; i < written.length(); i++) {
+            char c = written.charAt(i);
+            if (c != '\\') {
+                bytes.write(c);
+            } else if (Character.isDigit(written.charAt(i + 1))) {
+                bytes.write(Integer.parseInt(written.substring(i + 1, i + 4), 8));
+                i += 3;
+            } else {
+                char symbol = written.charAt(++i);
+                int at = "abtnvfr".indexOf(symbol);
+                bytes.write(at >= 0 ? 7 + at : symbol);
+            }
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Returns why the archive must not be extracted, as a phrase that follows its name. */
+    Optional<String> obstacle() {
+        Set<String> names = new HashSet<>();
+        Set<String> links = new HashSet<>();
+        for (Entry entry : entries) {
+            if (escapesDirectory(entry.name)
+                    || (entry.type == 'h' && escapesDirectory(entry.target))
+                    || above(entry.name).stream().anyMatch(links::contains)) {
+                return Optional.of("has an entry outside the destination directory: " + entry.name);
+            }
+            if (!names.add(entry.name) && entry.type != 'd') {
+                return Optional.of("has duplicate entries: " + entry.name);
+            }
+            if (entry.type == 'l' && entry.target.isEmpty()) {
+                return Optional.of(
+                        "has a symbolic link, whose target can only be checked in a tar archive:  "
+                                + entry.name);
+            }
+            if (entry.type == 'l') {
+                links.add(entry.name);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean escapesDirectory(String name) {
+        return name.startsWith("/") || List.of(name.split("/", -1)).contains("..");
+    }
+
+    /** Returns the ancestor directories of an entry. */
+    static List<String> above(String name) {
+        List<String> above = new ArrayList<>();
+        for (int at = name.indexOf('/'); at > 0; at = name.indexOf('/', at + 1)) {
+            above.add(name.substring(0, at));
+        }
+        return above;
+    }
+
+    /** Returns the names of all entries and their ancestor directories. */
+    List<String> names() {
+        return entries.stream()
+                .flatMap(entry -> Stream.concat(above(entry.name).stream(), Stream.of(entry.name)))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the regular files, excluding hard links, in archive order. */
+    List<String> files() {
+        return entries.stream().filter(entry -> entry.type == '-').map(Entry::name).toList();
+    }
+}

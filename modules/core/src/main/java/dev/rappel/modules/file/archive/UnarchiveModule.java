@@ -1,0 +1,298 @@
+package dev.rappel.modules.file.archive;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.file.path.FileEffect;
+import dev.rappel.modules.file.path.FileOwnership;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.NearestParent;
+import dev.rappel.modules.file.path.PathChangeSteps;
+import dev.rappel.modules.file.path.PathEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Extracts an archive into a directory. */
+public final class UnarchiveModule implements Module<UnarchiveArguments, UnpackedState> {
+    public static final ModuleSpec<UnarchiveArguments> SPEC =
+            ModuleSpec.of(
+                            "unarchive",
+                            UnarchiveArguments.class,
+                            """
+                            Extracts an archive into a directory on the host if any of its files is missing or \
+                            differs. Existing directories keep their permissions. Replaced files are kept \
+                            until the run ends, so the change can be rolled back. An archive with an entry \
+                            outside the directory is rejected.\
+                            """,
+                            """
+                            - name: Extract the release
+                              unarchive:
+                                src: files/app-7.tar.gz
+                                dest: /opt/app
+                                extra_opts: [--strip-components=1]
+                              become: true
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "dest",
+                                    ValueType.Simple.TEXT,
+                                    "The destination directory on the host."));
+
+    @Override
+    public ModuleSpec<UnarchiveArguments> spec() {
+        return SPEC;
+    }
+
+    /** The archive, if it is a local file to upload. */
+    private static Optional<FileContent.Local> sent(ModuleCall<UnarchiveArguments> call) {
+        return Optional.ofNullable(call.contents().get("src")).map(FileContent.Local.class::cast);
+    }
+
+    @Override
+    public ObservationMethod<UnpackedState> observe(ModuleCall<UnarchiveArguments> call) {
+        return new ObservationMethod.Direct<>(host -> inspect(host, call));
+    }
+
+    private static UnpackedState inspect(HostAccess host, ModuleCall<UnarchiveArguments> call)
+            throws Failure, InterruptedException {
+        UnarchiveArguments args = call.args();
+        if (args.creates().isPresent() && exists(host, args, args.creates().get())) {
+            return UnpackedState.NOT_NEEDED;
+        }
+        Optional<FileContent.Local> sent = sent(call);
+        ArchiveListing archive;
+        if (sent.isPresent()) {
+            archive = ArchiveListing.here(args, sent.get());
+        } else {
+            String path = args.hostSrc().orElseThrow();
+            ScriptResult listed = host.run(args.listing(path));
+            if (!listed.ok() && !exists(host, args, path)) {
+                return UnpackedState.NO_ARCHIVE;
+            }
+            archive = ArchiveListing.of(args, listed);
+        }
+        List<String> directory = List.of(args.dest());
+        UnpackedState seen =
+                UnpackedState.read(
+                        archive,
+                        host.run(
+                                args.script(
+                                        ArchiveScripts.INSPECT,
+                                        List.of(
+                                                args.dest(),
+                                                args.owner().orElse(""),
+                                                args.group().orElse(""),
+                                                UnpackedOwnership.query(archive)),
+                                        archive.names())));
+        return seen.folder().isPresent() && seen.metadataMatches(args)
+                ? seen.comparedTo(
+                        host.run(args.script(ArchiveScripts.SUM, directory, archive.files())))
+                : seen;
+    }
+
+    private static boolean exists(HostAccess host, UnarchiveArguments args, String path)
+            throws Failure, InterruptedException {
+        return host.run(args.script(ArchiveScripts.EXISTS, List.of(path), List.of())).ok();
+    }
+
+    /** If an earlier task creates the destination, all entries are new. */
+    @Override
+    public UnpackedState predict(
+            UnpackedState observed, ModuleCall<UnarchiveArguments> call, List<Act> earlier) {
+        HostPath directory = call.args().directory();
+        List<FileEffect.DirectoryCreated> made =
+                earlier.stream()
+                        .flatMap(act -> act.effects(FileEffect.DirectoryCreated.class))
+                        .filter(effect -> effect.path().isIn(directory))
+                        .toList();
+        Optional<String> inheritedGroup =
+                made.stream()
+                        .filter(effect -> effect.path().equals(directory))
+                        .map(FileEffect.DirectoryCreated::rights)
+                        .filter(NearestParent::isSetgid)
+                        .map(PathEntry.Owned::group)
+                        .findFirst();
+        UnpackedState state =
+                observed.folder().isEmpty() && !made.isEmpty()
+                        ? new UnpackedState(
+                                observed.archive(),
+                                Optional.of(directory),
+                                true,
+                                Map.of(),
+                                false,
+                                false,
+                                observed.ownership().inheriting(inheritedGroup))
+                        : observed;
+        Set<HostPath> paths = state.paths().collect(Collectors.toSet());
+        return earlier.stream().anyMatch(act -> touches(act, paths)) ? state.decidedLater() : state;
+    }
+
+    private static boolean touches(Act act, Set<HostPath> paths) {
+        return act.kind().changes()
+                && (paths.stream()
+                                .anyMatch(path ->
+                                        path.text().equals(act.place())
+                                                || (act.kind() == Act.Kind.REMOVE
+                                                        && path.text()
+                                                                .startsWith(act.place() + "/")))
+                        || act.effects(FileEffect.Unpacked.class)
+                                .anyMatch(archive -> paths.stream().anyMatch(archive::brings)));
+    }
+
+    /** Later tasks may depend on any of the extracted files. */
+    @Override
+    public boolean changesAnything(ModuleCall<UnarchiveArguments> call, List<Act> acts) {
+        return true;
+    }
+
+    @Override
+    public Change<UnpackedState> diff(UnpackedState state, ModuleCall<UnarchiveArguments> call) {
+        UnarchiveArguments args = call.args();
+        if (state.archive().entries().isEmpty()) {
+            return state.same()
+                    ? new Change.None<>()
+                    : new Change.Blocked<>(
+                            "there is no archive " + args.archive(),
+                            "download it in an earlier task, or correct `src`",
+                            Change.Lifted.BY_ACTS);
+        }
+        Optional<FileOwnership.Obstacle> obstacle = state.obstacle(args);
+        if (obstacle.isPresent()) {
+            return obstacle.get().blocked();
+        }
+        if (state.same() && state.metadataMatches(args)) {
+            return new Change.None<>();
+        }
+        if (!state.writable()) {
+            return new Change.Blocked<>(
+                    "the task's user may not write to " + args.dest(),
+                    "add `become: true` to the task");
+        }
+        long replaced = state.replaced().size();
+        long fresh =
+                state.archive().entries().stream().filter(e -> e.type() != 'd').count() - replaced;
+        String description =
+                "unpacks %s: %s new, %s replaced"
+                                .formatted(args.archive(), fresh, replaced)
+                                .replace(" 0 new,", "")
+                                .replace(", 0 replaced", "")
+                        + ", "
+                        + state.ownership().describe(args);
+        return new Change.Some<>(
+                List.of(
+                        Act.quiet(
+                                        Act.Kind.CHANGE,
+                                        args.dest(),
+                                        description,
+                                        steps(state, call).toArray(Step[]::new))
+                                .having(
+                                        List.of(
+                                                new FileEffect.Unpacked(
+                                                        state.folder().orElseThrow(),
+                                                        Set.copyOf(state.unpackedNames()))))),
+                state.unpacked(),
+                Set.of());
+    }
+
+    /**
+     * The upload path of the archive, from which the backup name is derived. It is unique per
+     * change, because each change may need to be rolled back.
+     */
+    private static HostPath place(UnpackedState before, UnarchiveArguments args) {
+        String change = args + before.archive().sha256() + new TreeMap<>(before.there());
+        return args.directory()
+                .in(
+                        ".rappel-archive-"
+                                + Sha256.of(change.getBytes(StandardCharsets.UTF_8))
+                                        .substring(0, 12));
+    }
+
+    private static List<Step> steps(UnpackedState state, ModuleCall<UnarchiveArguments> call) {
+        UnarchiveArguments args = call.args();
+        String dest = args.dest();
+        HostPath place = place(state, args);
+        List<Step> steps = new ArrayList<>();
+        if (!state.replaced().isEmpty()) {
+            steps.add(
+                    new Step.Run(
+                            args.script(
+                                    ArchiveScripts.BACK_UP,
+                                    List.of(dest, place.before().text()),
+                                    state.replaced())));
+        }
+        sent(call)
+                .map(file -> new Upload(file, place.text(), "600", Optional.empty(), true))
+                .ifPresent(upload -> steps.add(new Step.Put(upload)));
+        steps.add(
+                new Step.Run(
+                        args.script(
+                                args.isZip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR,
+                                List.of(dest, args.hostSrc().orElse(place.text())),
+                                args.selectionArguments())));
+        if (args.overridesPermissions()) {
+            steps.add(
+                    new Step.Run(
+                            args.script(
+                                    ArchiveScripts.SET_PERMISSIONS,
+                                    List.of(
+                                            dest,
+                                            args.owner().orElse("")
+                                                    + args.group().map(g -> ":" + g).orElse(""),
+                                            args.mode()
+                                                    .map(m -> PathChangeSteps.octal(m.bits()))
+                                                    .orElse(""),
+                                            args.mode()
+                                                    .map(m -> m.bits() | (m.bits() & 0444) >> 2)
+                                                    .map(PathChangeSteps::octal)
+                                                    .orElse("")),
+                                    state.unpackedNames())));
+        }
+        steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()));
+        return steps;
+    }
+
+    @Override
+    public Undo undo(
+            UnpackedState before,
+            ModuleCall<UnarchiveArguments> call,
+            Change.Some<UnpackedState> change) {
+        UnarchiveArguments args = call.args();
+        HostPath place = place(before, args);
+        return new Undo.Steps(
+                List.of(
+                        PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()),
+                        new Step.Run(
+                                args.script(
+                                        ArchiveScripts.ROLL_BACK,
+                                        List.of(args.dest(), place.before().text()),
+                                        before.fresh().reversed()))),
+                List.of(),
+                List.of(PathChangeSteps.forget(place)));
+    }
+
+    @Override
+    public Value.MapValue result(UnpackedState state, ModuleCall<UnarchiveArguments> call) {
+        return new ResultBuilder().put("dest", call.args().dest()).fields();
+    }
+}

@@ -1,0 +1,286 @@
+package dev.rappel.modules.file.archive;
+
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.FileMode;
+import dev.rappel.modules.file.archive.ArchiveListing.Entry;
+import dev.rappel.modules.file.path.FileOwnership;
+import dev.rappel.modules.file.path.HostPath;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The state of an archive's destination directory.
+ *
+ * @param archive the expected entries; none if there is nothing to extract
+ * @param folder the canonical path of the directory; empty if it does not exist
+ * @param writable whether the task's user may create entries in it
+ * @param there the existing entries among the archive's names and their ancestors
+ * @param same whether the files' contents match the archive
+ * @param later whether the contents depend on earlier tasks in the plan
+ * @param ownership the ownership that extracted files would have
+ */
+record UnpackedState(
+        ArchiveListing archive,
+        Optional<HostPath> folder,
+        boolean writable,
+        Map<String, Present> there,
+        boolean same,
+        boolean later,
+        UnpackedOwnership ownership) {
+    /** There is nothing to extract. */
+    static final UnpackedState NOT_NEEDED =
+            new UnpackedState(
+                    ArchiveListing.EMPTY,
+                    Optional.empty(),
+                    false,
+                    Map.of(),
+                    true,
+                    false,
+                    UnpackedOwnership.UNKNOWN);
+
+    /** The archive is not on the host. */
+    static final UnpackedState NO_ARCHIVE =
+            new UnpackedState(
+                    ArchiveListing.EMPTY,
+                    Optional.empty(),
+                    false,
+                    Map.of(),
+                    false,
+                    false,
+                    UnpackedOwnership.UNKNOWN);
+
+    private static final int TYPE = 0170000;
+    private static final int FILE = 0100000;
+    private static final int DIRECTORY = 0040000;
+
+    UnpackedState {
+        there = Map.copyOf(there);
+    }
+
+    /**
+     * An existing entry.
+     *
+     * @param mode including the file type bits, as reported by stat
+     * @param changed the modification time
+     * @param owned whether it has the requested owner and group
+     * @param target the target, if it is a link
+     * @param isFolder whether it is a directory or a link to one
+     */
+    record Present(
+            int mode,
+            String changed,
+            boolean owned,
+            long size,
+            Optional<String> target,
+            boolean isFolder) {}
+
+    /** Parses the output of {@link ArchiveScripts#INSPECT}. */
+    static UnpackedState read(ArchiveListing archive, ScriptResult reply) throws Failure {
+        Map<String, String> output = new HashMap<>();
+        for (String line : reply.out().lines().toList()) {
+            String[] words = line.split(" ", 2);
+            output.put(words[0], words.length > 1 ? words[1] : "");
+        }
+        if (output.containsKey("none")) {
+            return new UnpackedState(
+                    archive,
+                    Optional.empty(),
+                    false,
+                    Map.of(),
+                    false,
+                    false,
+                    UnpackedOwnership.parse(output));
+        }
+        if (!output.containsKey("links")) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot inspect the destination directory")
+                    .why("unexpected output from the host (status " + reply.status() + ")")
+                    .evidence(reply.lastLines());
+        }
+        Map<String, String[]> links = named(decoded(output, "links"), 3);
+        Map<String, Present> there = new HashMap<>();
+        named(decoded(output, "there"), 6)
+                .forEach((name, found) -> {
+                    int mode = Integer.parseInt(found[0], 16);
+                    Optional<String[]> link = Optional.ofNullable(links.get(name));
+                    there.put(
+                            name,
+                            new Present(
+                                    mode,
+                                    found[4],
+                                    output.getOrDefault("owner", found[1]).equals(found[1])
+                                            && output.getOrDefault("group", found[2])
+                                                    .equals(found[2]),
+                                    Long.parseLong(found[3]),
+                                    link.map(words -> words[1]),
+                                    (mode & TYPE) == DIRECTORY
+                                            || link.filter(l -> l[0].equals("d")).isPresent()));
+                });
+        return new UnpackedState(
+                archive,
+                Optional.of(new HostPath(decoded(output, "at"))),
+                output.containsKey("writable"),
+                there,
+                false,
+                false,
+                UnpackedOwnership.parse(output));
+    }
+
+    /**
+     * Splits NUL-terminated fields into fixed-size records, keyed by the last field without its
+     * {@code ./} prefix.
+     */
+    private static Map<String, String[]> named(String text, int fields) {
+        Map<String, String[]> named = new HashMap<>();
+        String[] words = text.split("\0", -1);
+        for (int i = 0; i + fields < words.length; i += fields) {
+            named.put(words[i + fields - 1].substring(2), Arrays.copyOfRange(words, i, i + fields));
+        }
+        return named;
+    }
+
+    private static String decoded(Map<String, String> output, String word) {
+        return new String(
+                Base64.getDecoder().decode(output.getOrDefault(word, "")), StandardCharsets.UTF_8);
+    }
+
+    /** Returns this state updated with the output of {@link ArchiveScripts#SUM}. */
+    UnpackedState comparedTo(ScriptResult sum) {
+        boolean equal = sum.ok() && sum.out().startsWith(archive.sha256());
+        return new UnpackedState(archive, folder, writable, there, equal, later, ownership);
+    }
+
+    /** Returns the state after extraction. */
+    UnpackedState unpacked() {
+        return new UnpackedState(archive, folder, true, there, true, false, ownership);
+    }
+
+    /** Returns this state marked as dependent on earlier tasks. */
+    UnpackedState decidedLater() {
+        return new UnpackedState(archive, folder, writable, there, false, true, ownership);
+    }
+
+    /** The host paths of all archive entries. */
+    Stream<HostPath> paths() {
+        return folder.stream().flatMap(at -> archive.names().stream().map(at::in));
+    }
+
+    /** Whether every entry exists with the expected type, size and permissions. */
+    boolean metadataMatches(UnarchiveArguments args) {
+        return archive.entries().stream().allMatch(entry -> matches(entry, args));
+    }
+
+    private boolean matches(Entry entry, UnarchiveArguments args) {
+        Present found = there.get(entry.name());
+        if (found == null) {
+            return false;
+        }
+        return switch (entry.type()) {
+            case 'd' -> found.isFolder;
+            case 'l' -> found.target.equals(Optional.of(entry.target()));
+            case '-' ->
+                    found.owned
+                            && (found.mode & TYPE) == FILE
+                            && found.size == entry.size()
+                            && hasMode(found, entry, args);
+            default -> found.owned;
+        };
+    }
+
+    private static boolean hasMode(Present found, Entry entry, UnarchiveArguments args) {
+        int mode = args.mode().map(FileMode::bits).orElse(entry.mode());
+        // chown clears the setuid and setgid bits, and unzip never sets them.
+        boolean whole = args.mode().isPresent() || !(args.isZip() || args.overridesPermissions());
+        return mode < 0 || ((found.mode ^ mode) & (whole ? 07777 : 0777)) == 0;
+    }
+
+    /** The names that do not exist yet, parents before children. */
+    List<String> fresh() {
+        return archive.names().stream().filter(name -> !there.containsKey(name)).toList();
+    }
+
+    /** The existing files and links that the archive replaces. */
+    List<String> replaced() {
+        return archive.entries().stream()
+                .filter(entry -> entry.type() != 'd' && there.containsKey(entry.name()))
+                .map(Entry::name)
+                .toList();
+    }
+
+    /**
+     * The names that extraction creates or replaces. Existing directories keep their permissions.
+     */
+    List<String> unpackedNames() {
+        return Stream.concat(fresh().stream(), replaced().stream()).toList();
+    }
+
+    /** Returns a blocker if the archive cannot be extracted. */
+    Optional<FileOwnership.Obstacle> obstacle(UnarchiveArguments args) {
+        Optional<String> bad = archive.obstacle();
+        if (bad.isPresent()) {
+            return Optional.of(
+                    new FileOwnership.Obstacle(
+                            args.archive() + " " + bad.get(),
+                            "skip the entry with `exclude`, or rebuild the archive",
+                            Change.Lifted.NEVER));
+        }
+        if (later) {
+            return Optional.of(FileOwnership.unpredictable(args.directory()));
+        }
+        if (folder.isEmpty()) {
+            return Optional.of(
+                    new FileOwnership.Obstacle(
+                            "there is no directory " + args.dest(),
+                            "create it first: `file: {path: "
+                                    + args.dest()
+                                    + ", state: directory}`",
+                            Change.Lifted.BY_PROGRAMS));
+        }
+        Set<String> directories =
+                archive.names().stream()
+                        .flatMap(name -> ArchiveListing.above(name).stream())
+                        .collect(Collectors.toSet());
+        archive.entries().stream()
+                .filter(e -> e.type() == 'd')
+                .forEach(e -> directories.add(e.name()));
+        for (Map.Entry<String, Present> entry : there.entrySet()) {
+            Optional<String> why =
+                    conflict(
+                            entry.getKey(), entry.getValue(), directories.contains(entry.getKey()));
+            if (why.isPresent()) {
+                return Optional.of(
+                        new FileOwnership.Obstacle(
+                                args.dest() + "/" + entry.getKey() + " is " + why.get(),
+                                "remove it first, or choose another `dest`",
+                                Change.Lifted.BY_PROGRAMS));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> conflict(String name, Present found, boolean isFolder) {
+        if (isFolder != found.isFolder && (isFolder || found.target.isEmpty())) {
+            return Optional.of(
+                    isFolder
+                            ? "not a directory, but the archive has one at that path"
+                            : "a directory, but the archive's entry is not");
+        }
+        HostPath real = folder.orElseThrow();
+        return found.target
+                .filter(target -> isFolder)
+                .filter(target -> !real.in(name).parent().leadsTo(target).isIn(real))
+                .map(target ->
+                        "a link to "
+                                + target
+                                + ", through which the archive would write outside `dest`");
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code unarchive} module. */
+@NullMarked
+package dev.rappel.modules.file.archive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package dev.rappel.modules.file.download;
+
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Step;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.NewContent;
+import dev.rappel.modules.file.path.PathEntry;
+import java.util.Optional;
+
+/**
+ * Content that the host downloads. Its hash comes from the task, or is known only after the
+ * download.
+ */
+record DownloadedContent(ModuleCall<GetUrlArguments> call, String sha256) implements NewContent {
+    @Override
+    public long size() {
+        return -1;
+    }
+
+    @Override
+    public boolean secret() {
+        return false;
+    }
+
+    @Override
+    public boolean isFetched() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> text() {
+        return Optional.empty();
+    }
+
+    @Override
+    public String describe() {
+        return "from " + (call.secret().contains("url") ? "a secret URL" : call.args().url());
+    }
+
+    @Override
+    public Step put(
+            HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
+        return new Step.Run(DownloadScripts.fetch(call, target, rights, ids));
+    }
+}

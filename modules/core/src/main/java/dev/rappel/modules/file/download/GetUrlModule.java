@@ -1,0 +1,160 @@
+package dev.rappel.modules.file.download;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.file.FileSpecs;
+import dev.rappel.modules.file.path.FilePlacement;
+import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathPrediction;
+import dev.rappel.modules.file.path.PathQuery;
+import dev.rappel.modules.file.path.PathState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Downloads a file from a server to the host. */
+public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.State> {
+    public static final ModuleSpec<GetUrlArguments> SPEC =
+            ModuleSpec.of(
+                            "get_url",
+                            GetUrlArguments.class,
+                            """
+                            Downloads a file on the host with `curl` or `wget`, and moves it into place \
+                            atomically once complete. The previous file is kept until the run ends, so the \
+                            change can be rolled back. Without `checksum`, an existing file is left unchanged \
+                            unless `force` is set. For hosts without network access, use `copy` to upload a \
+                            local file.\
+                            """,
+                            """
+                            - name: Download the release
+                              get_url:
+                                url: https://example.org/app-7.tar.gz
+                                dest: /opt/app-7.tar.gz
+                                checksum: sha256:2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824
+                              become: true
+                            """)
+                    .results(FileSpecs.PLACED);
+
+    @Override
+    public ModuleSpec<GetUrlArguments> spec() {
+        return SPEC;
+    }
+
+    /**
+     * The state of the destination.
+     *
+     * @param genuine the SHA-256 of the existing file if it matches the checksum; empty if it does
+     *     not, or if the checksum file could not be downloaded
+     */
+    record State(PathState path, Optional<String> genuine) {}
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<GetUrlArguments> call) {
+        GetUrlArguments args = call.args();
+        PathQuery query =
+                new PathQuery(
+                        args.path(),
+                        false,
+                        Optional.of(PathQuery.Wanted.anything(0)),
+                        args.rights(),
+                        false);
+        // After the download, the SHA-256 is known.
+        Optional<DownloadChecksum> unknown =
+                args.sum().filter(sum -> sum.sha256().isEmpty() && call.done().isEmpty());
+        return new ObservationMethod.Scripted<>(
+                unknown.map(sum -> DownloadScripts.check(query.script(), call, sum))
+                        .orElseGet(query::script),
+                reply -> {
+                    PathState state = query.read(reply);
+                    return new State(
+                            state,
+                            DownloadScripts.isGenuine(reply.out())
+                                    ? sha256(state)
+                                    : Optional.empty());
+                });
+    }
+
+    private static Optional<String> sha256(PathState state) {
+        return state.at() instanceof PathEntry.RegularFile plain ? plain.sha256() : Optional.empty();
+    }
+
+    @Override
+    public State predict(State observed, ModuleCall<GetUrlArguments> call, List<Act> earlier) {
+        return new State(
+                PathPrediction.of(observed.path(), call.args().path(), false, earlier),
+                observed.genuine());
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<GetUrlArguments> call) {
+        return switch (placement(state, call).diff(state.path())) {
+            case Change.None<PathState>() -> new Change.None<>();
+            case Change.Blocked<PathState>(String why, String help, Change.Lifted lifted) ->
+                    new Change.Blocked<>(why, help, lifted);
+            case Change.Some<PathState>(List<Act> acts, PathState then, Set<String> unknown) ->
+                    new Change.Some<>(acts, new State(then, state.genuine()), unknown);
+        };
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<GetUrlArguments> call, Change.Some<State> change) {
+        return placement(before, call).undo(before.path());
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<GetUrlArguments> call) {
+        return placement(state, call).result(state.path());
+    }
+
+    /**
+     * Returns the desired file. Its hash comes from the checksum, the download just completed, or
+     * the existing file, in that order.
+     */
+    private static FilePlacement placement(State state, ModuleCall<GetUrlArguments> call) {
+        GetUrlArguments args = call.args();
+        boolean stays = args.checksum().isEmpty() && !args.force();
+        String sha256 =
+                args.sum()
+                        .flatMap(DownloadChecksum::sha256)
+                        .or(() ->
+                                call.done()
+                                        .map(given -> given.fields().get("sha256"))
+                                        .map(hash -> ((Value.Text) hash).written()))
+                        .or(() -> stays ? sha256(state.path()) : state.genuine())
+                        .orElse("");
+        return new FilePlacement(
+                args.path(),
+                new DownloadedContent(call, sha256),
+                args.rights(),
+                Optional.empty(),
+                true);
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<GetUrlArguments> call, Act act)
+            throws Failure, InterruptedException {
+        ResultBuilder given = new ResultBuilder();
+        for (Step step : act.steps()) {
+            ScriptResult result = StepRunner.run(host, step);
+            if (!result.ok()) {
+                throw StepRunner.failure(act.subject() + " was not changed", result);
+            }
+            if (!result.out().isBlank()) {
+                given.put("sha256", result.out().strip());
+            }
+        }
+        return given.fields();
+    }
+}

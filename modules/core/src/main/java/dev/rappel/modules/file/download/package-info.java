@@ -1,0 +1,5 @@
+/** The {@code get_url} module. */
+@NullMarked
+package dev.rappel.modules.file.download;
+
+import org.jspecify.annotations.NullMarked;

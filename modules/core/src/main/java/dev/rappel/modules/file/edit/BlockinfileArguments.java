@@ -1,0 +1,117 @@
+package dev.rappel.modules.file.edit;
+
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.engine.value.MutuallyExclusive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Arguments of {@code blockinfile}, with Ansible's names and semantics. */
+@MutuallyExclusive({"insertafter", "insertbefore"})
+public record BlockinfileArguments(
+        @FlattenedRecord EditedFileArguments file,
+        @Doc("Whether the block should be present in the file or absent.") @DefaultValue("present")
+                State state,
+        @Doc("The lines between the markers. If empty, the block is removed.")
+                @DefaultValue("\"\"")
+                @ExampleValue("\"10.0.0.1 db1\"")
+                String block,
+        @Doc(
+                        "The marker line before and after the block; `{mark}` is replaced with `marker_begin` or `marker_end`. Each block in a file needs unique markers.")
+                @DefaultValue("\"# {mark} ANSIBLE MANAGED BLOCK\"")
+                @ExampleValue("\"# {mark} cluster\"")
+                String marker,
+        @Doc("The value of `{mark}` in the opening marker.") @DefaultValue("BEGIN")
+                String markerBegin,
+        @Doc("The value of `{mark}` in the closing marker.") @DefaultValue("END") String markerEnd,
+        @Doc(
+                        "A regular expression. A new block is inserted after the last matching line, or else at the end of the file.")
+                @ExampleValue("^127")
+                Optional<String> insertafter,
+        @Doc(
+                        "Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
+                @ExampleValue("BOF")
+                Optional<String> insertbefore,
+        @Doc("Whether to ensure a blank line before the block, unless it starts the file.")
+                @DefaultValue("false")
+                boolean prependNewline,
+        @Doc("Whether to ensure a blank line after the block, unless it ends the file.")
+                @DefaultValue("false")
+                boolean appendNewline)
+        implements TextEditArguments {
+    private static final String MARK = "{mark}";
+
+    public BlockinfileArguments {
+        if (!marker.contains(MARK) || markerBegin.equals(markerEnd)) {
+            throw new IllegalArgumentException(
+                    "`marker` must contain `{mark}`, and `marker_begin` must differ from `marker_end`, or the block cannot be found again");
+        }
+        if ((marker + markerBegin + markerEnd).contains("\n")) {
+            throw new IllegalArgumentException("a marker must be a single line");
+        }
+        insertafter.ifPresent(r -> PythonPattern.of("insertafter", r));
+        insertbefore.ifPresent(r -> PythonPattern.of("insertbefore", r));
+    }
+
+    @Override
+    public boolean adds() {
+        return state == State.PRESENT && !block.isEmpty();
+    }
+
+    private String begin() {
+        return marker.replace(MARK, markerBegin);
+    }
+
+    private String end() {
+        return marker.replace(MARK, markerEnd);
+    }
+
+    /**
+     * Rejects unbalanced markers, where Ansible would add a second block or remove lines outside
+     * the block.
+     */
+    @Override
+    public Optional<String> obstacle(String text) {
+        TextLines lines = new TextLines(text);
+        int first = lines.last(begin());
+        int last = lines.last(end());
+        return (first < 0) == (last < 0) && first <= last
+                ? Optional.empty()
+                : Optional.of(
+                        "has only one of the lines `%s` and `%s`, or has them in the wrong order"
+                                .formatted(begin(), end()));
+    }
+
+    @Override
+    public String edit(String text) {
+        TextLines lines = new TextLines(text);
+        int place = lines.last(begin());
+        if (place >= 0) {
+            lines.remove(place, lines.last(end()) + 1);
+        } else {
+            place = lines.place(insertafter, insertbefore, false);
+        }
+        if (adds()) {
+            List<String> fresh = new ArrayList<>(List.of(begin()));
+            block.lines().forEach(fresh::add);
+            fresh.add(end());
+            if (prependNewline && place > 0 && !lines.get(place - 1).isEmpty()) {
+                fresh.addFirst("");
+            }
+            if (appendNewline && place < lines.count() && !lines.get(place).isEmpty()) {
+                fresh.add("");
+            }
+            lines.insert(place, fresh);
+        }
+        return lines.toString();
+    }
+
+    /** Whether the block should be present. */
+    public enum State {
+        PRESENT,
+        ABSENT
+    }
+}

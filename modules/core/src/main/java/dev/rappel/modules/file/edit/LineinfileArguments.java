@@ -1,0 +1,110 @@
+package dev.rappel.modules.file.edit;
+
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.engine.value.MutuallyExclusive;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Arguments of {@code lineinfile}, with Ansible's names and semantics. */
+@MutuallyExclusive({"regexp", "search_string"})
+@MutuallyExclusive({"insertafter", "insertbefore"})
+public record LineinfileArguments(
+        @FlattenedRecord EditedFileArguments file,
+        @Doc("Whether the line should be present in the file or absent.") @DefaultValue("present")
+                State state,
+        @Doc("The line, without a newline. Not required with `state: absent` and `regexp`.")
+                @ExampleValue("PermitRootLogin no")
+                Optional<String> line,
+        @Doc(
+                        "A Python regular expression. The last matching line is replaced with `line`; with `state: absent`, all matching lines are removed.")
+                @ExampleValue("^#?PermitRootLogin")
+                Optional<String> regexp,
+        @Doc("Like `regexp`, but matches a literal substring.") @ExampleValue("PermitRootLogin")
+                Optional<String> searchString,
+        @Doc(
+                        "A regular expression. If no line is replaced, `line` is inserted after the last match, or else at the end of the file.")
+                @ExampleValue("^#?Port")
+                Optional<String> insertafter,
+        @Doc(
+                        "Like `insertafter`, but inserts before the line; `BOF` means the beginning of the file.")
+                @ExampleValue("^Match")
+                Optional<String> insertbefore,
+        @Doc(
+                        "Whether `\\1` or `\\g<name>` in `line` refers to a group of `regexp`. If `regexp` matches nothing, the file is left unchanged.")
+                @DefaultValue("false")
+                boolean backrefs,
+        @Doc("Whether to use the first matching line instead of the last.") @DefaultValue("false")
+                boolean firstmatch)
+        implements TextEditArguments {
+
+    public LineinfileArguments {
+        if (line.isEmpty() && (state == State.PRESENT || regexp.or(() -> searchString).isEmpty())) {
+            throw new IllegalArgumentException(
+                    state == State.PRESENT
+                            ? "`state: present` needs `line`"
+                            : "`state: absent` needs `line`, `regexp` or `search_string`");
+        }
+        if (line.filter(l -> l.strip().contains("\n")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "`line` must be a single line; use `blockinfile` for several");
+        }
+        if (regexp.or(() -> searchString).filter(String::isEmpty).isPresent()) {
+            throw new IllegalArgumentException("an empty `regexp` matches every line");
+        }
+        if (backrefs && regexp.isEmpty()) {
+            throw new IllegalArgumentException("`backrefs` needs `regexp`");
+        }
+        Optional<PythonPattern> pattern = regexp.map(r -> PythonPattern.of("regexp", r));
+        if (backrefs) {
+            pattern.ifPresent(p -> p.check(line.orElse("")));
+        }
+        insertafter.ifPresent(r -> PythonPattern.of("insertafter", r));
+        insertbefore.ifPresent(r -> PythonPattern.of("insertbefore", r));
+    }
+
+    @Override
+    public boolean adds() {
+        return state == State.PRESENT;
+    }
+
+    @Override
+    public String edit(String text) {
+        TextLines lines = new TextLines(text);
+        String own = line.orElse("").replaceFirst("\r?\n$", "");
+        Optional<PythonPattern> wanted =
+                regexp.map(r -> PythonPattern.of("regexp", r))
+                        .or(() -> searchString.map(PythonPattern::literally));
+        int[] found =
+                IntStream.range(0, lines.count())
+                        .filter(at ->
+                                wanted.map(w -> w.matches(lines.whole(at)))
+                                        .orElse(!adds() && lines.get(at).equals(own)))
+                        .toArray();
+        if (state == State.ABSENT) {
+            for (int i = found.length - 1; i >= 0; i--) {
+                lines.remove(found[i], found[i] + 1);
+            }
+        } else if (found.length > 0) {
+            int at = firstmatch ? found[0] : found[found.length - 1];
+            lines.set(at, backrefs ? wanted.orElseThrow().expand(lines.whole(at), own) : own);
+        } else if (!backrefs) {
+            int place = lines.place(insertafter, insertbefore, firstmatch);
+            // As in Ansible, so that the same line can appear in each section of a file.
+            int seen = firstmatch && place > 0 ? Math.min(place + 1, lines.count()) : lines.count();
+            if (IntStream.range(0, seen).noneMatch(at -> lines.get(at).equals(own))) {
+                lines.insert(place, List.of(own));
+            }
+        }
+        return lines.toString();
+    }
+
+    /** Whether the line should be present. */
+    public enum State {
+        PRESENT,
+        ABSENT
+    }
+}

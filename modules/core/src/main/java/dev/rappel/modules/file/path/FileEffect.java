@@ -1,0 +1,50 @@
+package dev.rappel.modules.file.path;
+
+import dev.rappel.engine.module.Effect;
+import java.util.Set;
+
+/** The effect of an act on files, directories and links. */
+public sealed interface FileEffect extends Effect permits FileEffect.OnPath, PlannedLink {
+    /** An effect that only the file modules use. */
+    sealed interface OnPath extends FileEffect {}
+
+    /** A directory was created. Missing parents were created with the same permissions. */
+    record DirectoryCreated(HostPath path, PathEntry.Owned rights) implements OnPath {}
+
+    /** The host downloaded or copied a file itself. */
+    record Written(HostPath path, PathEntry.RegularFile file) implements OnPath {}
+
+    /**
+     * An archive was extracted; only the entry names are known.
+     *
+     * @param folder the canonical path of the destination
+     * @param names the new or changed entries; the contents of a listed directory are new too
+     */
+    record Unpacked(HostPath folder, Set<String> names) implements OnPath {
+        /** Whether this path comes from the archive. */
+        public boolean brings(HostPath path) {
+            HostPath at = path;
+            while (!at.equals(folder) && at.isIn(folder)) {
+                if (names.contains(folder.nameOf(at))) {
+                    return true;
+                }
+                at = at.parent();
+            }
+            return false;
+        }
+    }
+
+    record PermissionsSet(HostPath path, PathEntry.Owned rights) implements OnPath {}
+
+    /**
+     * Permissions were set recursively in a directory.
+     *
+     * @param owner in chown's format, or empty
+     */
+    record PermissionsSetRecursively(HostPath folder, String owner) implements OnPath {}
+
+    record Removed(HostPath path) implements OnPath {}
+
+    /** A file was validated at a temporary path and then moved into place. */
+    record Moved(HostPath from, HostPath to) implements OnPath {}
+}

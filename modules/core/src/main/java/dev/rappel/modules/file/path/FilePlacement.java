@@ -1,0 +1,367 @@
+package dev.rappel.modules.file.path;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.CommandLineSplitter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * The desired content and permissions of a file; the logic shared by {@code copy} and {@code
+ * template}.
+ *
+ * @param validate a command that validates the new file, with {@code %s} for its path
+ * @param force whether to replace an existing file
+ */
+public record FilePlacement(
+        HostPath dest,
+        NewContent content,
+        FileOwnership rights,
+        Optional<List<String>> validate,
+        boolean force) {
+    private static final int DEFAULT_MODE = 0644;
+    private static final String NEW_FILE = "%s";
+
+    /**
+     * Identifies a private key. A file containing one is never shown, even if it is not marked
+     * secret.
+     */
+    private static final String PRIVATE_KEY_MARKER = "PRIVATE KEY-----";
+
+    public PathQuery query() {
+        return new PathQuery(
+                dest,
+                false,
+                Optional.of(
+                        new PathQuery.Wanted(
+                                content.sha256(), content.size(), PathQuery.TEXT_LIMIT)),
+                rights,
+                false);
+    }
+
+    public Change<PathState> diff(PathState state) {
+        if (keepsExisting(state)) {
+            return new Change.None<>();
+        }
+        Optional<FileOwnership.Obstacle> obstacle = obstacle(state);
+        if (obstacle.isPresent()) {
+            return obstacle.get().blocked();
+        }
+        PathEntry.Owned after = after(state);
+        boolean same = isWanted(state.at());
+        List<String> words = new ArrayList<>();
+        if (!same) {
+            words.add(describeContent(state.at(), withInheritedGroup(state, after)));
+        }
+        if (state.at() instanceof PathEntry.RegularFile plain) {
+            words.addAll(FileOwnership.differences(plain.owned(), after));
+            if (words.isEmpty()) {
+                return new Change.None<>();
+            }
+            Optional<FileOwnership.Obstacle> forbidden =
+                    FileOwnership.forbidden(dest, plain.owned(), after, state);
+            if (same && forbidden.isPresent()) {
+                return forbidden.get().blocked();
+            }
+        }
+        PathEntry.RegularFile expected =
+                new PathEntry.RegularFile(
+                        after, content.size(), Optional.of(content.sha256()), Optional.empty());
+        Act act =
+                new Act(
+                                state.at() instanceof PathEntry.Absent
+                                        ? Act.Kind.CREATE
+                                        : Act.Kind.CHANGE,
+                                dest.text(),
+                                String.join(", ", words),
+                                same ? Optional.empty() : difference(state.at()),
+                                false,
+                                same
+                                        ? List.of(PathChangeSteps.setPermissions(dest, after))
+                                        : steps(state, after))
+                        .having(effects(same, expected))
+                        .detailing(details(state.at(), after));
+        return new Change.Some<>(
+                List.of(state.placed(act)),
+                state.at(expected),
+                content.sha256().isEmpty() ? Set.of("sha256") : Set.of());
+    }
+
+    /**
+     * The details that a saved plan compares besides the diff. Omits the hashes of secret content,
+     * because a short secret could be guessed from its hash.
+     */
+    private Map<String, String> details(PathEntry before, PathEntry.Owned after) {
+        Map<String, String> details = new HashMap<>();
+        boolean hashed = !isSecret(before) && !isWanted(before);
+        details.put("permissions", FileOwnership.summary(after));
+        if (hashed) {
+            details.put("sha256", content.sha256());
+        }
+        if (before instanceof PathEntry.RegularFile plain) {
+            details.put("permissions_before", FileOwnership.summary(plain.owned()));
+            if (hashed && difference(before).isEmpty()) {
+                details.put("sha256_before", plain.sha256().orElse(""));
+            }
+        }
+        return details;
+    }
+
+    private boolean keepsExisting(PathState state) {
+        return !force
+                && state.place().isPresent()
+                && (state.at() instanceof PathEntry.RegularFile || state.at() instanceof PathEntry.Link);
+    }
+
+    private Optional<FileOwnership.Obstacle> obstacle(PathState state) {
+        if (state.place().isEmpty()) {
+            return Optional.of(FileOwnership.unpredictable(dest));
+        }
+        NearestParent above = state.above();
+        if (!state.hasParentDirectory()) {
+            return Optional.of(
+                    above.isDirectory()
+                            ? new FileOwnership.Obstacle(
+                                    "there is no directory " + dest.parent().text(),
+                                    "create it first: `file: {path: "
+                                            + dest.parent().text()
+                                            + ", state: directory}`",
+                                    Change.Lifted.BY_PROGRAMS)
+                            : new FileOwnership.Obstacle(
+                                    above.path().text() + " is not a directory",
+                                    "correct `dest`",
+                                    Change.Lifted.BY_PROGRAMS));
+        }
+        if (state.at() instanceof PathEntry.Directory || state.at() instanceof PathEntry.Other) {
+            return Optional.of(
+                    new FileOwnership.Obstacle(
+                            dest.text() + " is " + state.at().noun(),
+                            state.at() instanceof PathEntry.Directory
+                                    ? "`dest` must be the file itself: write `"
+                                            + dest.in("NAME").text()
+                                            + "`"
+                                    : "correct `dest`",
+                            Change.Lifted.NEVER));
+        }
+        Optional<FileOwnership.Obstacle> unknown = rights.obstacle(state);
+        if (unknown.isPresent()) {
+            return unknown;
+        }
+        if (isWanted(state.at())) {
+            return Optional.empty();
+        }
+        return state.mayReplace()
+                ? checkDiskSpace(above)
+                : Optional.of(FileOwnership.unwritable(dest, state));
+    }
+
+    /** The old file is kept until the new one is complete, so the full size must be free. */
+    private Optional<FileOwnership.Obstacle> checkDiskSpace(NearestParent above) {
+        long size = content.size();
+        long free = above.free().orElse(size);
+        return free >= size
+                ? Optional.empty()
+                : Optional.of(
+                        new FileOwnership.Obstacle(
+                                "%s has %s free, but %s needs %s"
+                                        .formatted(
+                                                above.path().text(),
+                                                QuantityText.size(free),
+                                                dest.text(),
+                                                QuantityText.size(size)),
+                                "free up disk space and try again",
+                                Change.Lifted.BY_PROGRAMS));
+    }
+
+    private boolean isWanted(PathEntry entry) {
+        return entry instanceof PathEntry.RegularFile plain
+                && plain.sha256().filter(content.sha256()::equals).isPresent();
+    }
+
+    /**
+     * Only root can assign a new file to another user, so a file replaced by anyone else becomes
+     * theirs.
+     */
+    private PathEntry.Owned after(PathState state) {
+        if (!(state.at() instanceof PathEntry.RegularFile plain)) {
+            return rights.fresh(state, DEFAULT_MODE);
+        }
+        return isWanted(plain) || state.me().isRoot()
+                ? rights.on(plain.owned(), state)
+                : rights.fresh(state, plain.owned().mode());
+    }
+
+    private boolean needsChown(PathState state, PathEntry.Owned after) {
+        return after.uid() != state.me().uid()
+                || after.gid() != state.me().gid()
+                || (rights.group().isPresent() && state.above().inheritedGroup().isPresent());
+    }
+
+    /** Without a chown, a file in a setgid directory gets the directory's group. */
+    private PathEntry.Owned withInheritedGroup(PathState state, PathEntry.Owned after) {
+        return state.above()
+                .inheritedGroup()
+                .filter(_ -> !needsChown(state, after))
+                .map(group -> after.group(group.gid(), group.group()))
+                .orElse(after);
+    }
+
+    private String describeContent(PathEntry before, PathEntry.Owned after) {
+        String size = content.describe();
+        if (before instanceof PathEntry.Absent) {
+            return "new, " + size + ", " + FileOwnership.describe(after);
+        }
+        if (!(before instanceof PathEntry.RegularFile plain)) {
+            return "replaces "
+                    + before.noun()
+                    + " with a file, "
+                    + size
+                    + ", "
+                    + FileOwnership.describe(after);
+        }
+        if (isSecret(before)) {
+            return "content, secret";
+        }
+        Optional<String> text = content.text();
+        if (plain.text().isPresent() && text.isPresent()) {
+            long old = plain.text().get().lines().count();
+            long fresh = text.get().lines().count();
+            String lines = fresh == 1 ? " line" : " lines";
+            return "content, " + (old == fresh ? fresh : old + " → " + fresh) + lines;
+        }
+        String old = content.size() < 0 ? size : QuantityText.size(plain.size());
+        return "content, " + (old.equals(size) ? size : old + " → " + size);
+    }
+
+    private boolean isSecret(PathEntry before) {
+        return content.secret()
+                || content.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent()
+                || (before instanceof PathEntry.RegularFile plain
+                        && plain.text().filter(t -> t.contains(PRIVATE_KEY_MARKER)).isPresent());
+    }
+
+    private Optional<Act.Difference> difference(PathEntry before) {
+        Optional<String> old =
+                before instanceof PathEntry.RegularFile plain ? plain.text() : Optional.of("");
+        Optional<String> text = content.text();
+        if (old.isEmpty() || text.isEmpty()) {
+            return Optional.empty();
+        }
+        Value one = new Value.Text(old.get());
+        Value other = new Value.Text(text.get());
+        return Optional.of(
+                isSecret(before)
+                        ? new Act.Difference(new Value.Secret(one), new Value.Secret(other))
+                        : new Act.Difference(one, other));
+    }
+
+    private List<FileEffect> effects(boolean same, PathEntry.RegularFile expected) {
+        if (same) {
+            return List.of(new FileEffect.PermissionsSet(dest, expected.owned()));
+        }
+        if (content.isFetched()) {
+            return List.of(new FileEffect.Written(dest, expected));
+        }
+        return validate.isEmpty()
+                ? List.of()
+                : List.of(new FileEffect.Moved(dest.stagingPath(), dest));
+    }
+
+    private List<Step> steps(PathState state, PathEntry.Owned after) {
+        List<Step> steps = new ArrayList<>();
+        if (state.at() instanceof PathEntry.RegularFile) {
+            steps.add(PathChangeSteps.keep(dest));
+        }
+
+        HostPath target = validate.isPresent() ? dest.stagingPath() : dest;
+        steps.add(
+                content.put(
+                        target,
+                        after,
+                        needsChown(state, after) ? Optional.of(after.ids()) : Optional.empty(),
+                        target.equals(dest)));
+        if (validate.isPresent()) {
+            String[] words =
+                    validate.get().stream()
+                            .map(w -> w.replace(NEW_FILE, target.text()))
+                            .toArray(String[]::new);
+            steps.add(PathChangeSteps.run(PathChangeSteps.VALIDATE, words));
+            steps.add(PathChangeSteps.run(PathChangeSteps.MOVE, target.text(), dest.text()));
+        }
+        return steps;
+    }
+
+    public Undo undo(PathState before) {
+        boolean kept = before.at() instanceof PathEntry.RegularFile && !isWanted(before.at());
+        String written = content.sha256();
+        List<Step> steps = new ArrayList<>();
+        if (validate.isPresent() || content.isFetched()) {
+            steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, dest.stagingPath().text()));
+        }
+        steps.add(
+                switch (before.at()) {
+                    case PathEntry.Absent _ -> PathChangeSteps.removeFile(dest, written);
+                    case PathEntry.Link(var _, String target) ->
+                            PathChangeSteps.linkForFile(dest, target, written);
+                    case PathEntry.RegularFile plain ->
+                            isWanted(plain)
+                                    ? PathChangeSteps.setPermissions(dest, plain.owned())
+                                    : PathChangeSteps.restoreFile(
+                                            dest,
+                                            plain.sha256().orElse(""),
+                                            plain.owned(),
+                                            written);
+                    case PathEntry.Directory _, PathEntry.Other _ ->
+                            throw new IllegalStateException("such a change is blocked");
+                });
+        return new Undo.Steps(
+                steps, List.of(), kept ? List.of(PathChangeSteps.forget(dest)) : List.of());
+    }
+
+    public Value.MapValue result(PathState state) {
+        SequencedMap<String, Value> fields = new LinkedHashMap<>();
+        fields.put("dest", new Value.Text(dest.text()));
+        // A file that was left unchanged may have different content.
+        Optional<PathEntry.RegularFile> own =
+                state.at() instanceof PathEntry.RegularFile plain ? Optional.of(plain) : Optional.empty();
+        fields.put(
+                "sha256",
+                new Value.Text(own.flatMap(PathEntry.RegularFile::sha256).orElse(content.sha256())));
+        long size = own.map(PathEntry.RegularFile::size).orElse(content.size());
+        if (size >= 0) {
+            fields.put("size", new Value.Int(size));
+        }
+        state.at()
+                .permissions()
+                .ifPresent(owned -> {
+                    fields.put("owner", new Value.Text(owned.user()));
+                    fields.put("group", new Value.Text(owned.group()));
+                    fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
+                });
+        return new Value.MapValue(fields);
+    }
+
+    /** Splits the {@code validate} command into arguments. */
+    public static Optional<List<String>> validation(Optional<String> command) {
+        return command.map(c -> {
+            List<String> words = CommandLineSplitter.split("validate", c);
+            if (words.stream().noneMatch(w -> w.contains(NEW_FILE))) {
+                throw new IllegalArgumentException(
+                        "`validate` needs `"
+                                + NEW_FILE
+                                + "` as a placeholder for the new file's path");
+            }
+            return words;
+        });
+    }
+}

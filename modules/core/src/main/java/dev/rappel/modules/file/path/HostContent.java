@@ -1,0 +1,67 @@
+package dev.rappel.modules.file.path;
+
+import dev.rappel.engine.module.Step;
+import java.util.Optional;
+
+/**
+ * Content copied from another file on the host.
+ *
+ * @param sha256 empty if it depends on earlier tasks
+ */
+public record HostContent(HostPath source, HostPath dest, String sha256) implements NewContent {
+    /**
+     * Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty.
+     */
+    private static final String COPY =
+            """
+            rm -f -- "$2"
+            umask 077
+            cp -- "$1" "$2" && { [ -z "$5" ] || chown -- "$5" "$2"; } && chmod -- "$4" "$2" || {
+              rc=$?
+              rm -f -- "$2"
+              exit $rc
+            }
+            # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
+            sync -d -- "$2" 2>/dev/null || :
+            [ "$2" != "$3" ] || exit 0
+            shift
+            """
+                    + PathChangeSteps.MOVE;
+
+    @Override
+    public long size() {
+        return -1;
+    }
+
+    @Override
+    public boolean secret() {
+        return false;
+    }
+
+    @Override
+    public boolean isFetched() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> text() {
+        return Optional.empty();
+    }
+
+    @Override
+    public String describe() {
+        return "from " + source.text();
+    }
+
+    @Override
+    public Step put(
+            HostPath target, PathEntry.Owned rights, Optional<String> ids, boolean differs) {
+        return PathChangeSteps.run(
+                COPY,
+                source.text(),
+                dest.stagingPath().text(),
+                target.text(),
+                PathChangeSteps.octal(rights),
+                ids.orElse(""));
+    }
+}

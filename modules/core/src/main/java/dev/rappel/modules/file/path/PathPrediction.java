@@ -1,0 +1,273 @@
+package dev.rappel.modules.file.path;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Upload;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Predicts the state of a path after the planned acts have run. */
+public final class PathPrediction {
+    private final HostPath written;
+    private final boolean follow;
+    private final List<Act> done = new ArrayList<>();
+    private final Map<String, PathEntry> waiting = new HashMap<>();
+    private final Optional<PathEntry.Owned> first;
+    private HostPath path;
+    private PathState state;
+
+    private PathPrediction(HostPath written, boolean follow, PathState state) {
+        this.written = written;
+        this.follow = follow;
+        this.path = state.place().orElse(written);
+        this.first = state.at().permissions();
+        this.state = state;
+    }
+
+    /**
+     * Replays earlier acts on the observed state.
+     *
+     * @param written the path as given in the task; comparisons use canonical paths
+     * @param follow whether a symbolic link at the path itself is followed
+     */
+    public static PathState of(PathState observed, HostPath written, boolean follow, List<Act> earlier) {
+        PathPrediction replay = new PathPrediction(written, follow, observed);
+        for (Act act : earlier) {
+            if (replay.state.place().isPresent()) {
+                replay.act(act);
+                replay.done.add(act);
+            }
+        }
+        return replay.state;
+    }
+
+    /**
+     * Whether the acts may add entries to a directory or change their permissions. Commands and
+     * services are assumed to write anywhere.
+     */
+    public static boolean mayFill(HostPath folder, List<Act> earlier) {
+        return earlier.stream()
+                .filter(act -> act.kind().changes() && act.kind() != Act.Kind.REMOVE)
+                .anyMatch(act ->
+                        !act.place().startsWith("/")
+                                || act.place().startsWith(folder.text() + "/")
+                                || act.effects(FileEffect.Unpacked.class)
+                                        .anyMatch(archive -> archive.folder().isIn(folder)));
+    }
+
+    private void act(Act act) {
+        boolean known = false;
+        for (Step step : act.steps()) {
+            if (step instanceof Step.Put(Upload upload)) {
+                put(act, upload);
+                known = true;
+            }
+        }
+        for (FileEffect effect : act.effects(FileEffect.class).toList()) {
+            apply(act, effect);
+            known = true;
+        }
+        if (!known && act.subject().startsWith("/")) {
+            other(act);
+        }
+    }
+
+    /** Predicts an act of another module, of which only the subject is known. */
+    private void other(Act act) {
+        HostPath subject;
+        try {
+            subject = HostPath.of("path", act.place());
+        } catch (IllegalArgumentException e) {
+            return;
+        }
+        switch (act.kind()) {
+            case CREATE -> {
+                if (!subject.isRoot() && !path.isRoot() && subject.isIn(path.parent())) {
+                    state = state.above(path.parent(), true);
+                }
+            }
+            case REMOVE -> applyRemoval(subject, subject);
+            case CHANGE, INTERRUPT, CHECK, ASK -> {}
+        }
+    }
+
+    private void apply(Act act, FileEffect effect) {
+        switch (effect) {
+            case FileEffect.DirectoryCreated(HostPath made, var rights) ->
+                    directory(place(act, made.text()), rights);
+            case FileEffect.Written(HostPath there, PathEntry.RegularFile file) -> {
+                if (place(act, there.text()).equals(path)) {
+                    state = state.at(file);
+                }
+            }
+            case FileEffect.Unpacked archive -> {
+                if (archive.brings(path)) {
+                    state = state.place(Optional.empty());
+                }
+            }
+            case FileEffect.PermissionsSet(HostPath there, var rights) -> {
+                HostPath place = place(act, there.text());
+                if (place.equals(path)) {
+                    state = state.at(state.at().with(rights));
+                }
+                if (place.equals(state.above().path())) {
+                    markWritable(rights.letsWrite(state.me()));
+                    state = state.above(state.above().with(rights));
+                }
+            }
+            case FileEffect.PermissionsSetRecursively(HostPath folder, String owner) -> {
+                String me = Long.toString(state.me().uid());
+                markWritable(
+                        state.above().path().isIn(place(act, folder.text()))
+                                && owner.split(":", -1)[0].equals(me));
+            }
+            case PlannedLink(String link, String target) ->
+                    link(new HostPath(link), place(act, link), target);
+            case FileEffect.Removed(HostPath gone) -> applyRemoval(gone, place(act, gone.text()));
+            case FileEffect.Moved(HostPath from, HostPath to) -> {
+                PathEntry fresh = waiting.get(from.text());
+                if (fresh != null && place(act, to.text()).equals(path)) {
+                    state = state.at(fresh);
+                }
+            }
+        }
+    }
+
+    /** Returns the canonical form of a step's path, taken from its act. */
+    private static HostPath place(Act act, String path) {
+        return new HostPath(path.equals(act.subject()) ? act.place() : path);
+    }
+
+    /**
+     * Returns this path with the link at {@code subject} unresolved; empty if the path does not
+     * pass through it.
+     */
+    private Optional<HostPath> by(HostPath subject, HostPath place) {
+        if (path.isIn(place)) {
+            return Optional.of(path);
+        }
+        return written.isIn(subject)
+                ? Optional.of(
+                        new HostPath(
+                                place.text() + written.text().substring(subject.text().length())))
+                : Optional.empty();
+    }
+
+    private void link(HostPath subject, HostPath link, String target) {
+        Optional<HostPath> by = by(subject, link);
+        if (by.filter(link::equals).isPresent() && !follow) {
+            state = state.at(new PathEntry.Link(state.own(0777), target));
+        } else {
+            by.map(p -> target + p.text().substring(link.text().length()))
+                    .map(link.parent()::leadsTo)
+                    .ifPresent(this::redirectTo);
+        }
+    }
+
+    /**
+     * Redirects the prediction to a link's target. The target was not observed, so its state is
+     * known only if the plan itself creates it.
+     */
+    private void redirectTo(HostPath there) {
+        boolean made =
+                done.stream()
+                        .filter(act -> act.kind() == Act.Kind.CREATE)
+                        .anyMatch(act -> (there.text() + "/").startsWith(act.place() + "/"));
+        path = there;
+        state =
+                made
+                        ? of(
+                                state.place(Optional.of(there))
+                                        .at(new PathEntry.Absent())
+                                        .above(new HostPath("/"), false),
+                                there,
+                                follow,
+                                done)
+                        : state.place(Optional.empty());
+    }
+
+    private void put(Act act, Upload upload) {
+        PathEntry.Owned own = state.own(Integer.parseInt(upload.mode(), 8));
+        PathEntry.RegularFile file =
+                new PathEntry.RegularFile(
+                        upload.owner().map(ids -> ids(own, ids)).orElse(own),
+                        upload.content().size(),
+                        Optional.of(upload.content().sha256()),
+                        new UploadedContent(upload.content()).text());
+        waiting.put(upload.target(), file);
+        if (place(act, upload.target()).equals(path)) {
+            state = state.at(file);
+        }
+    }
+
+    /** Applies the creation of a directory, including missing parents with the same permissions. */
+    private void directory(HostPath folder, PathEntry.Owned rights) {
+        if (folder.isIn(path) && state.at() instanceof PathEntry.Absent) {
+            state = state.at(new PathEntry.Directory(rights));
+        }
+        HostPath shared = path.parent();
+        while (!folder.isIn(shared)) {
+            shared = shared.parent();
+        }
+        if (shared.depth() > state.above().path().depth()) {
+            state =
+                    state.above(
+                            state.above()
+                                    .directory(shared, rights.letsWrite(state.me()))
+                                    .with(rights));
+        }
+    }
+
+    /** Marks the parent as writable if an earlier task makes it so. */
+    private void markWritable(boolean writable) {
+        if (writable && state.above().isDirectory()) {
+            state = state.above(state.above().path(), true);
+        }
+    }
+
+    private void applyRemoval(HostPath subject, HostPath what) {
+        Optional<HostPath> by = by(subject, what);
+        if (by.isPresent()) {
+            path = by.get();
+            state = state.place(by).at(new PathEntry.Absent());
+            if (!state.above().path().equals(what.parent())) {
+                state = state.above(what.parent(), state.me().isRoot());
+            }
+        }
+    }
+
+    /** Applies numeric IDs, using the names that the host reported for them where available. */
+    private PathEntry.Owned ids(PathEntry.Owned own, String ids) {
+        int colon = ids.indexOf(':');
+        if (colon < 0 || !ids.chars().allMatch(c -> c == ':' || (c >= '0' && c <= '9'))) {
+            return own;
+        }
+        long uid = Long.parseLong(ids.substring(0, colon));
+        long gid = Long.parseLong(ids.substring(colon + 1));
+        String user =
+                uid == own.uid()
+                        ? own.user()
+                        : state.owner()
+                                .filter(o -> o.uid() == uid)
+                                .map(PathState.Account::user)
+                                .or(() ->
+                                        first.filter(f -> f.uid() == uid)
+                                                .map(PathEntry.Owned::user))
+                                .orElse(Long.toString(uid));
+        String group =
+                gid == own.gid()
+                        ? own.group()
+                        : state.group()
+                                .filter(g -> g.gid() == gid)
+                                .or(() -> state.owner().filter(o -> o.gid() == gid))
+                                .map(PathState.Account::group)
+                                .or(() ->
+                                        first.filter(f -> f.gid() == gid)
+                                                .map(PathEntry.Owned::group))
+                                .orElse(Long.toString(gid));
+        return new PathEntry.Owned(uid, gid, user, group, own.mode());
+    }
+}

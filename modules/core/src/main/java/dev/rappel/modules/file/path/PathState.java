@@ -1,0 +1,114 @@
+package dev.rappel.modules.file.path;
+
+import dev.rappel.engine.module.Act;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of a path and its parent on a host.
+ *
+ * @param place the canonical path; empty if it is unpredictable because earlier tasks retarget a
+ *     link or extract an archive there
+ * @param at the entry at the path
+ * @param me the task's user
+ * @param owner the requested owner as resolved on the host; empty if none is requested
+ * @param group the requested group
+ * @param within the directory's entries that have the wrong permissions or prevent its removal;
+ *     only for recursive queries
+ * @param withinCut whether {@code within} is truncated
+ * @param withinLater whether earlier tasks may add entries to the directory
+ * @param source the state of the source path, for a copy within the host
+ */
+public record PathState(
+        Optional<HostPath> place,
+        PathEntry at,
+        NearestParent above,
+        Account me,
+        Optional<Account> owner,
+        Optional<Account> group,
+        List<Within> within,
+        boolean withinCut,
+        boolean withinLater,
+        Optional<PathState> source) {
+
+    public PathState {
+        within = List.copyOf(within);
+    }
+
+    /**
+     * A user with their primary group, or a group alone.
+     *
+     * @param uid negative if the user does not exist on the host
+     * @param gid negative if the group does not exist on the host
+     */
+    public record Account(long uid, long gid, String user, String group) {
+        boolean isRoot() {
+            return uid == 0;
+        }
+    }
+
+    /** An entry below a directory. */
+    public record Within(String path, String ids, String mode) {}
+
+    /** Whether the task's user may create or replace an entry at this path. */
+    public boolean mayReplace() {
+        boolean held = above.onlyOwn() && at.permissions().filter(o -> o.uid() != me.uid()).isPresent();
+        return above.mayWrite() && !held && above.immutable().isEmpty() && !above.mounted();
+    }
+
+    /** Whether the path's parent directory exists. */
+    public boolean hasParentDirectory() {
+        return above.isDirectory() && place.map(HostPath::parent).equals(Optional.of(above.path()));
+    }
+
+    /** Returns the act with this path's canonical form as its location. */
+    public Act placed(Act act) {
+        return act.at(place.map(HostPath::text).orElse(act.subject()));
+    }
+
+    PathState place(Optional<HostPath> other) {
+        return new PathState(
+                other, at, above, me, owner, group, within, withinCut, withinLater, source);
+    }
+
+    public PathState at(PathEntry other) {
+        return new PathState(
+                place, other, above, me, owner, group, within, withinCut, withinLater, source);
+    }
+
+    PathState above(HostPath directory, boolean writable) {
+        return above(above.directory(directory, writable));
+    }
+
+    PathState above(NearestParent other) {
+        return new PathState(
+                place, at, other, me, owner, group, within, withinCut, withinLater, source);
+    }
+
+    public PathState settled() {
+        return new PathState(place, at, above, me, owner, group, List.of(), false, false, source);
+    }
+
+    public PathState filledLater() {
+        return new PathState(place, at, above, me, owner, group, within, withinCut, true, source);
+    }
+
+    public PathState from(PathState other) {
+        return new PathState(
+                place,
+                at,
+                above,
+                me,
+                owner,
+                group,
+                within,
+                withinCut,
+                withinLater,
+                Optional.of(other));
+    }
+
+    /** Returns the default ownership of a new entry, which is the task's user and primary group. */
+    public PathEntry.Owned own(int mode) {
+        return new PathEntry.Owned(me.uid, me.gid, me.user, me.group, mode);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.rappel.modules.file.path;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.module.FileStatusBatch;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.testkit.LocalHost;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several paths that are looked at together. */
+class PathQueryBatchTest {
+    /** In place of the programs: whoever starts one has not read what is known. */
+    private static final String NO_PROCESS = "stat() { exit 9; }; sha256sum() { exit 9; }\n";
+
+    @TempDir Path folder;
+    @TempDir Path notes;
+
+    @BeforeEach
+    void files() throws Exception {
+        Files.writeString(folder.resolve("small"), "one\n");
+        Files.writeString(folder.resolve("other"), "two\n");
+        Files.writeString(folder.resolve("empty"), "");
+        Files.writeString(folder.resolve("larger"), "a".repeat(70_000));
+        Files.writeString(folder.resolve("with blank"), "three\n");
+        Files.createDirectory(folder.resolve("folder"));
+        Files.createSymbolicLink(folder.resolve("link"), folder.resolve("small"));
+        Files.createSymbolicLink(folder.resolve("nowhere"), folder.resolve("gone"));
+    }
+
+    private PathQuery query(String name, boolean follow, Optional<String> wanted) {
+        return new PathQuery(
+                new HostPath(folder.resolve(name).toString()),
+                follow,
+                wanted.map(text ->
+                        new PathQuery.Wanted(
+                                Sha256.of(text.getBytes(StandardCharsets.UTF_8)), 0, 1000)),
+                FileOwnership.ANY,
+                false);
+    }
+
+    private static Script after(String first, Script script) {
+        return new Script(
+                first + script.text(),
+                script.parameters(),
+                script.environment(),
+                script.deadline(),
+                script.impact());
+    }
+
+    @Test
+    void each_answer_is_the_one_that_it_would_be_alone() throws Exception {
+        LocalHost host = new LocalHost(notes);
+        List<Script> all = new ArrayList<>();
+        List<String> names;
+        try (Stream<Path> there = Files.list(folder)) {
+            names = there.map(path -> path.getFileName().toString()).sorted().toList();
+        }
+        for (String name : Stream.concat(names.stream(), Stream.of("missing")).toList()) {
+            for (boolean follow : List.of(true, false)) {
+                all.add(query(name, follow, Optional.empty()).script());
+                all.add(query(name, follow, Optional.of("one\n")).script());
+            }
+        }
+        String known = FileStatusBatch.ask(all);
+        assertThat(known).contains(folder + "/small").doesNotContain("blank");
+        for (Script script : all) {
+            assertThat(host.run(after(known, script)))
+                    .as(script.parameters().toString())
+                    .isEqualTo(host.run(script));
+        }
+    }
+
+    @Test
+    void what_is_known_costs_no_process() throws Exception {
+        Script small = query("small", false, Optional.of("one\n")).script();
+        Script other = query("other", false, Optional.of("two\n")).script();
+        String known = FileStatusBatch.ask(List.of(small, other)) + NO_PROCESS;
+        LocalHost host = new LocalHost(notes);
+        assertThat(host.run(after(known, other))).isEqualTo(host.run(other));
+    }
+
+    @Test
+    void nothing_is_asked_ahead_for_one_file_or_what_the_kernel_makes_up() {
+        Script small = query("small", false, Optional.empty()).script();
+        Script kernel =
+                new PathQuery(
+                                new HostPath("/proc/kmsg"),
+                                false,
+                                Optional.empty(),
+                                FileOwnership.ANY,
+                                false)
+                        .script();
+        assertThat(FileStatusBatch.ask(List.of(small, small, kernel))).isEmpty();
+    }
+}

@@ -1,0 +1,182 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Installs certificates, keys and CAs from a local directory on a member. */
+public final class CertificateFilesModule
+        implements Module<CertificateFilesArguments, CertificateFilesModule.State> {
+    /** The files that still need to be replaced. */
+    record State(List<RenewedFile> changes) {
+        State {
+            changes = List.copyOf(changes);
+        }
+    }
+
+    public static final ModuleSpec<CertificateFilesArguments> SPEC =
+            ModuleSpec.of(
+                    "etcd.certificate_files",
+                    CertificateFilesArguments.class,
+                    """
+                    Installs certificates, keys or CAs from a local directory at the paths in \
+                    the member's configuration. All files are swapped together and keep the \
+                    owner and mode of the old ones, which are backed up next to them as \
+                    `.NAME.rappel-before`. etcd reloads certificates and keys for each \
+                    connection; CAs take effect after `etcd.start`.\
+                    """,
+                    """
+                    - name: Install the new certificates
+                      etcd.certificate_files:
+                        folder: certificates/prod
+                      become: true
+                    """);
+
+    private final MemberDiscovery discovery;
+
+    public CertificateFilesModule(MemberDiscovery discovery) {
+        this.discovery = discovery;
+    }
+
+    @Override
+    public ModuleSpec<CertificateFilesArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<CertificateFilesArguments> call) {
+        CertificateFilesArguments args = call.args();
+        return new ObservationMethod.Direct<>(host ->
+                new State(
+                        RenewedMember.of(
+                                        MemberTlsFiles.on(host, discovery, args.access().unit()),
+                                        args.folder())
+                                .changes(RenewalStep.of(args.step()))));
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<CertificateFilesArguments> call) {
+        if (state.changes.isEmpty()) {
+            return new Change.None<>();
+        }
+        List<Act> acts = new ArrayList<>();
+        for (RenewedFile file : state.changes) {
+            List<Step> steps = new ArrayList<>();
+            steps.add(
+                    new Step.Put(
+                            new Upload(
+                                    file.content(),
+                                    file.staged(),
+                                    file.old().mode(),
+                                    Optional.of(file.old().owner()))));
+            if (file.equals(state.changes.getLast())) {
+                steps.add(step("exchange.sh", state.changes.stream().map(f -> f.old().path())));
+            }
+            acts.add(
+                    Act.quiet(
+                            Act.Kind.CHANGE,
+                            file.old().path(),
+                            file.description(),
+                            steps.toArray(Step[]::new)));
+        }
+        if (verifies(call.args())) {
+            acts.add(
+                    Act.quiet(
+                            Act.Kind.CHECK,
+                            "connections",
+                            "verify that the member serves with the new certificates"));
+        }
+        return new Change.Some<>(acts, new State(List.of()), Set.of());
+    }
+
+    private static boolean verifies(CertificateFilesArguments args) {
+        return args.verify() && RenewalStep.of(args.step()) == RenewalStep.CERTIFICATES;
+    }
+
+    private static Step step(String script, Stream<String> args) {
+        return ScriptFactory.step(
+                ScriptFactory.text(CertificateFilesModule.class, script),
+                args.toArray(String[]::new));
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<CertificateFilesArguments> call, Act act)
+            throws Failure, InterruptedException {
+        if (act.kind() == Act.Kind.CHECK) {
+            verify(host, call);
+        } else if (verifies(call.args())
+                && act.steps().stream().anyMatch(Step.Run.class::isInstance)) {
+            MemberAccessByHost connections =
+                    MemberAccessByHost.of(call, CertificateFilesArguments::access);
+            PeerConnections peers =
+                    PeerConnections.working(host, connections, ClusterSurvey.of(host, connections));
+            StepRunner.run(host, act.subject() + " was not changed", act.steps());
+            peers.verify(
+                    host,
+                    Duration.ZERO); // etcd loads the files for each connection: nothing to wait for
+        } else {
+            StepRunner.run(host, act.subject() + " was not changed", act.steps());
+        }
+        return ModuleCall.nothing();
+    }
+
+    /** Verifies over new connections, because existing ones keep using the old certificates. */
+    private void verify(HostAccess host, ModuleCall<CertificateFilesArguments> call)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections =
+                MemberAccessByHost.of(call, CertificateFilesArguments::access);
+        try (EtcdClient rpc = MemberConnector.openUncached(host, connections)) {
+            var _ = rpc.status();
+        }
+        String unit = call.args().access().unit();
+        List<HostProblem> problems =
+                StartupFilesCheck.findings(host, discovery.on(host, unit), connections);
+        if (!problems.isEmpty()) {
+            throw Failure.of(Failure.Kind.FAILED, "the new certificates do not work")
+                    .why(problems.getFirst().what())
+                    .help(problems.getFirst().help());
+        }
+    }
+
+    @Override
+    public Undo undo(
+            State before, ModuleCall<CertificateFilesArguments> call, Change.Some<State> change) {
+        return new Undo.Steps(
+                List.of(
+                        step(
+                                "back.sh",
+                                before.changes.stream()
+                                        .flatMap(f ->
+                                                Stream.of(f.old().path(), f.old().sha256())))));
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<CertificateFilesArguments> call) {
+        return ModuleCall.nothing();
+    }
+}

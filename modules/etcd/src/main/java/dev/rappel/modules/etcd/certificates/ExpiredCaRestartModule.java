@@ -1,0 +1,133 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.restart.OutageRestart;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Restarts members that run with an expired CA, all at once. A rolling restart is impossible then:
+ * the others would accept no connection from the restarted member, whichever certificate it
+ * presents.
+ */
+public final class ExpiredCaRestartModule
+        implements Module<ExpiredCaRestartArguments, ExpiredCaRestartModule.State> {
+    /**
+     * The member and the state of its CAs.
+     *
+     * @param expired whether the member has loaded an expired CA
+     * @param unreplaced the CA files that hold no valid CA
+     */
+    record State(DiscoveredMember member, boolean expired, List<String> unreplaced) {}
+
+    public static final ModuleSpec<ExpiredCaRestartArguments> SPEC =
+            ModuleSpec.of(
+                    "etcd.expired_ca_restart",
+                    ExpiredCaRestartArguments.class,
+                    """
+                    Restarts a member that still runs with an expired CA after \
+                    `etcd.certificate_files` has replaced it, and starts a stopped member. Run \
+                    it on all members at once: the cluster is unavailable until a majority is \
+                    back. A running member whose CA is valid is left alone.\
+                    """,
+                    """
+                    - name: Restart all members with the new CA
+                      etcd.expired_ca_restart:
+                      become: true
+                    """);
+
+    private final MemberDiscovery discovery;
+
+    public ExpiredCaRestartModule(MemberDiscovery discovery) {
+        this.discovery = discovery;
+    }
+
+    @Override
+    public ModuleSpec<ExpiredCaRestartArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<ExpiredCaRestartArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            MemberTlsFiles files = MemberTlsFiles.on(host, discovery, call.args().unit());
+            List<String> expired = files.expiredCaOptions();
+            List<String> unreplaced = new ArrayList<>();
+            for (String option : expired) {
+                HostFile file = files.file(option).orElseThrow();
+                if (file.certificates().stream().allMatch(MemberTlsFiles::isExpired)) {
+                    unreplaced.add(file.path());
+                }
+            }
+            return new State(files.member(), !expired.isEmpty(), unreplaced);
+        });
+    }
+
+    @Override
+    public State predict(
+            State observed, ModuleCall<ExpiredCaRestartArguments> call, List<Act> earlier) {
+        return new State(
+                observed.member(),
+                observed.expired(),
+                observed.unreplaced().stream()
+                        .filter(path ->
+                                earlier.stream().noneMatch(act -> act.subject().equals(path)))
+                        .toList());
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<ExpiredCaRestartArguments> call) {
+        if (!state.expired() && state.member().process().isPresent()) {
+            return new Change.None<>();
+        }
+        if (!state.unreplaced().isEmpty()) {
+            return new Change.Blocked<>(
+                    "the CA in " + state.unreplaced().getFirst() + " has expired",
+                    "replace it with etcd-renew-certificates.yml");
+        }
+        Optional<HostProblem> blocker = OutageRestart.blocker(state.member());
+        if (blocker.isPresent()) {
+            return blocker.get().blocked();
+        }
+        return new Change.Some<>(
+                List.of(
+                        OutageRestart.act(
+                                state.member(),
+                                call.args().deadline(),
+                                "restart with the new CA, together with all other members")),
+                new State(state.member(), false, List.of()),
+                Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<ExpiredCaRestartArguments> call, Act act)
+            throws Failure, InterruptedException {
+        OutageRestart.run(host, act);
+        return ModuleCall.nothing();
+    }
+
+    @Override
+    public Undo undo(
+            State before, ModuleCall<ExpiredCaRestartArguments> call, Change.Some<State> change) {
+        return new Undo.Impossible("members cannot connect with the expired CA");
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<ExpiredCaRestartArguments> call) {
+        return ModuleCall.nothing();
+    }
+}

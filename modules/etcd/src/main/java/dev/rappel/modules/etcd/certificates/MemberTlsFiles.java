@@ -1,0 +1,187 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.tls.PemReader;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * The certificate, key and CA files in a member's configuration.
+ *
+ * @param files the files that exist, by option name
+ * @param replacedCas the CAs that the process loaded, by option name, for files that Rappel has
+ *     replaced since
+ */
+record MemberTlsFiles(
+        String host,
+        DiscoveredMember member,
+        SequencedMap<String, HostFile> files,
+        Map<String, List<X509Certificate>> replacedCas) {
+    /** The options that name CA files, which etcd reads only at startup. */
+    static final List<String> CA_OPTIONS = List.of("trusted-ca-file", "peer-trusted-ca-file");
+
+    /**
+     * The prefixes of the {@code cert-file} and {@code key-file} options: for serving clients, for
+     * serving peers, and for connecting to either.
+     */
+    static final List<String> KEY_PAIR_PREFIXES = List.of("", "peer-", "client-", "peer-client-");
+
+    MemberTlsFiles {
+        files = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(files));
+        replacedCas = Map.copyOf(replacedCas);
+    }
+
+    MemberTlsFiles(String host, DiscoveredMember member, SequencedMap<String, HostFile> files) {
+        this(host, member, files, Map.of());
+    }
+
+    static MemberTlsFiles on(HostAccess host, MemberDiscovery discovery, String unit)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, unit);
+        Map<String, String> paths = new LinkedHashMap<>();
+        for (String prefix : KEY_PAIR_PREFIXES) {
+            path(member, prefix + "cert-file").ifPresent(p -> paths.put(prefix + "cert-file", p));
+        }
+        CA_OPTIONS.forEach(name -> path(member, name).ifPresent(p -> paths.put(name, p)));
+        List<String> args = new ArrayList<>(paths.values());
+        args.add("--");
+        for (String prefix : KEY_PAIR_PREFIXES) {
+            path(member, prefix + "key-file").ifPresent(p -> paths.put(prefix + "key-file", p));
+        }
+        args.addAll(List.copyOf(paths.values()).subList(args.size() - 1, paths.size()));
+        ScriptResult reply =
+                host.run(
+                        ScriptFactory.reading(
+                                ScriptFactory.text(MemberTlsFiles.class, "files.sh"),
+                                args.toArray(String[]::new)));
+        if (!reply.ok()) {
+            throw Failure.of(Failure.Kind.FAILED, "the member's certificates cannot be read")
+                    .why(String.join(" ", reply.lastLines()))
+                    .help("run the task with `become: true`");
+        }
+        List<String> lines = reply.out().lines().toList();
+        SequencedMap<String, HostFile> files = new LinkedHashMap<>();
+        int at = 0;
+        for (String option : paths.keySet()) {
+            String line = lines.get(at++);
+            if (!line.isEmpty()) {
+                files.put(option, HostFile.parse(line));
+            }
+        }
+        MemberTlsFiles onDisk = new MemberTlsFiles(host.name(), member, files);
+        return onDisk.waitsForRestart()
+                ? new MemberTlsFiles(host.name(), member, files, onDisk.readReplacedCas(host))
+                : onDisk;
+    }
+
+    private Map<String, List<X509Certificate>> readReplacedCas(HostAccess access)
+            throws Failure, InterruptedException {
+        String started = Long.toString((long) member.process().orElseThrow().started());
+        Map<String, List<X509Certificate>> replaced = new HashMap<>();
+        for (String option : CA_OPTIONS) {
+            Optional<HostFile> file = file(option);
+            String backup =
+                    file.isEmpty()
+                            ? ""
+                            : access.run(
+                                            ScriptFactory.reading(
+                                                    ScriptFactory.text(
+                                                            MemberTlsFiles.class, "replaced.sh"),
+                                                    file.get().path(),
+                                                    started))
+                                    .out();
+            if (!backup.isBlank()) {
+                replaced.put(
+                        option, new PemReader("the backup of " + option, backup).certificates());
+            }
+        }
+        return replaced;
+    }
+
+    /**
+     * Returns the options whose loaded CA has expired, so that the member accepts no new
+     * connections. An expired CA that is merely left over in a bundle does not count.
+     */
+    List<String> expiredCaOptions() throws Failure {
+        List<String> expired = new ArrayList<>();
+        for (String option : CA_OPTIONS) {
+            Optional<HostFile> file = file(option);
+            if (file.isEmpty()) {
+                continue;
+            }
+            List<X509Certificate> loaded =
+                    replacedCas.getOrDefault(option, file.get().certificates());
+            List<X509Certificate> valid = loaded.stream().filter(ca -> !isExpired(ca)).toList();
+            // Only the peer CA can be matched to a certificate; the issuer of client certificates
+            // is unknown.
+            if (valid.isEmpty()
+                    || (option.startsWith("peer-")
+                            && valid.size() < loaded.size()
+                            && !issuesPeerCertificate(valid))) {
+                expired.add(option);
+            }
+        }
+        return expired;
+    }
+
+    private boolean issuesPeerCertificate(List<X509Certificate> cas) throws Failure {
+        Optional<HostFile> file = file("peer-cert-file");
+        return file.isEmpty()
+                || file.get().certificates().stream()
+                        .anyMatch(certificate ->
+                                cas.stream()
+                                        .anyMatch(ca ->
+                                                ca.getSubjectX500Principal()
+                                                        .equals(
+                                                                certificate
+                                                                        .getIssuerX500Principal())));
+    }
+
+    static boolean isExpired(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+    }
+
+    /**
+     * Resolves an option's path. A relative path requires the running process's working directory.
+     */
+    private static Optional<String> path(DiscoveredMember member, String name) {
+        return member.option(name)
+                .flatMap(path ->
+                        path.startsWith("/")
+                                ? Optional.of(path)
+                                : member.process()
+                                        .map((RunningMember p) -> p.workingDirectory() + "/" + path));
+    }
+
+    Optional<String> option(String name) {
+        return member.option(name);
+    }
+
+    Optional<HostFile> file(String option) {
+        return Optional.ofNullable(files.get(option));
+    }
+
+    /** Whether a CA file was modified after etcd started, so that the change needs a restart. */
+    boolean waitsForRestart() {
+        return member.process()
+                .filter(process ->
+                        member.texts().stream()
+                                .filter(t -> t.role() == DiscoveredMember.Role.TRUSTED)
+                                .anyMatch(t -> t.changed() > process.started()))
+                .isPresent();
+    }
+}

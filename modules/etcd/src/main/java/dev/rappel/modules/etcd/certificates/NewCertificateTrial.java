@@ -1,0 +1,85 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.host.restart.PeerHandshake;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.tls.PemReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Tests a member's new peer certificate against its running peers, from its own host, before it is
+ * installed. Only the peers know which source address they see and what their CRL revokes.
+ */
+final class NewCertificateTrial {
+    private static final long MAX_KEY_BYTES = 1 << 20;
+
+    private NewCertificateTrial() {}
+
+    /** Returns the first rejection that the current certificate does not also get. */
+    static Optional<ClusterProblem> problem(
+            HostAccess host, RenewedMember member, List<RenewedMember> all)
+            throws Failure, InterruptedException {
+        String prefix =
+                member.current().file("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
+        Optional<PemReader> given = member.newFiles(prefix + "cert-file");
+        Optional<HostFile> keyFile = member.current().file(prefix + "key-file");
+        if (given.isEmpty() || keyFile.isEmpty()) {
+            return Optional.empty();
+        }
+        String keyPath = keyFile.get().path();
+        PemReader presentKey =
+                new PemReader(
+                        keyPath, host.read(keyPath, MAX_KEY_BYTES).orElseGet(() -> new byte[0]));
+        PeerHandshake renewed =
+                new PeerHandshake(
+                        given.get().certificates(),
+                        member.newFiles(prefix + "key-file").orElse(presentKey).privateKey(),
+                        List.of());
+        for (RenewedMember other : all) {
+            if (other.current().host().equals(member.current().host())) {
+                continue;
+            }
+            ListedMember peer = advertised(other.current());
+            Optional<PeerHandshake.Refusal> refusal = renewed.with(host, peer);
+            if (refusal.isPresent()
+                    && !refusal.equals(
+                            new PeerHandshake(
+                                            member.current()
+                                                    .file(prefix + "cert-file")
+                                                    .orElseThrow()
+                                                    .certificates(),
+                                            presentKey.privateKey(),
+                                            List.of())
+                                    .with(host, peer))) {
+                return Optional.of(
+                        new ClusterProblem(
+                                host.name(),
+                                "%s refuses %s (%s)"
+                                        .formatted(
+                                                peer.name(),
+                                                given.get().name(),
+                                                refusal.get().why()),
+                                "issue one whose subjectAltName includes the host's source address, which `ip route get PEER` shows, and that is not revoked"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Reads the peer URLs from the options, because the member list is unavailable once
+     * certificates have expired.
+     */
+    private static ListedMember advertised(MemberTlsFiles member) {
+        List<String> urls =
+                Stream.of(member.option("initial-advertise-peer-urls").orElse("").split(",", -1))
+                        .map(String::strip)
+                        .filter(url -> url.matches("https://[^$%]+") && !Endpoint.isLocalUrl(url))
+                        .toList();
+        return new ListedMember(0, member.host(), urls, List.of(), false);
+    }
+}

@@ -1,0 +1,161 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Checks new certificates for all members of a cluster, and finds the next step. */
+public final class RenewalPreflightModule
+        implements ReadOnlyModule<RenewalPreflightArguments, RenewalPreflightModule.State> {
+    /** The state of the renewal. */
+    record State(RenewalPlan renewal) {}
+
+    public static final ModuleSpec<RenewalPreflightArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.renewal_preflight",
+                            RenewalPreflightArguments.class,
+                            """
+                            Validates new certificates for the members of the play. Each must \
+                            match its key, cover the member's addresses, allow server and client \
+                            use, be currently valid, and be signed by a CA that the other \
+                            members trust or will trust. Returns the next step for \
+                            `etcd.certificate_files`: all members must trust a new CA before any \
+                            presents a certificate signed by it.\
+                            """,
+                            """
+                            - name: Check the new certificates
+                              etcd.renewal_preflight:
+                                folder: certificates/prod
+                              become: true
+                              run_once: true
+                              register: renewal
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "step",
+                                    ValueType.Simple.TEXT,
+                                    "`trust`: members start trusting the new CA too; `certificates`: they get new certificates; `drop`: the old CA is removed; `replace`: the CA has expired, and everything is replaced at once; `none`: nothing is left to do."),
+                            new DeclaredOutput(
+                                    "restarts",
+                                    ValueType.Simple.BOOL,
+                                    "Whether that step needs a rolling restart."),
+                            new DeclaredOutput(
+                                    "working",
+                                    ValueType.Simple.BOOL,
+                                    "Whether all members are running with unexpired certificates."),
+                            new DeclaredOutput(
+                                    "next",
+                                    ValueType.Simple.TEXT,
+                                    "What to do after that step; empty if nothing."));
+
+    private final MemberDiscovery discovery;
+
+    public RenewalPreflightModule(MemberDiscovery discovery) {
+        this.discovery = discovery;
+    }
+
+    @Override
+    public ModuleSpec<RenewalPreflightArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<RenewalPreflightArguments> call) {
+        return new ObservationMethod.Direct<>(host -> new State(planRenewal(host, call)));
+    }
+
+    @Override
+    public boolean choosesPhase() {
+        return true;
+    }
+
+    private RenewalPlan planRenewal(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections =
+                MemberAccessByHost.of(call, RenewalPreflightArguments::access);
+        Path directory = call.args().folder();
+        if (!Files.isDirectory(directory)) {
+            throw Failure.of(
+                            Failure.Kind.INVALID,
+                            "no such directory: " + directory.toAbsolutePath())
+                    .help(
+                            "specify the directory with the new certificates: -e etcd_certificates=…");
+        }
+        List<RenewedMember> members =
+                Parallel.all(
+                        host.partitionHosts(),
+                        h ->
+                                RenewedMember.of(
+                                        MemberTlsFiles.on(h, discovery, connections.of(h).unit()),
+                                        directory));
+        RenewalPlan renewal =
+                RenewalPlan.of(
+                        members,
+                        call.args().dropOldAuthority(),
+                        call.resumedText("step").map(RenewalStep::of),
+                        Instant.now());
+        List<ClusterProblem> problems = new ArrayList<>(renewal.problems());
+        for (int i = 0; i < members.size(); i++) {
+            OwnAccessCheck.problem(
+                            members.get(i),
+                            renewal.step(),
+                            connections.of(host.partitionHosts().get(i)))
+                    .ifPresent(problems::add);
+        }
+        if (problems.isEmpty() && renewal.step() == RenewalStep.CERTIFICATES) {
+            List<HostAccess> hosts = host.partitionHosts();
+            Parallel.all(
+                            members,
+                            member ->
+                                    NewCertificateTrial.problem(
+                                            hosts.get(members.indexOf(member)), member, members))
+                    .forEach(problem -> problem.ifPresent(problems::add));
+        }
+        return renewal.with(problems);
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<RenewalPreflightArguments> call) {
+        List<ClusterProblem> problems = state.renewal.problems();
+        if (!problems.isEmpty()) {
+            return new Change.Blocked<>(
+                    ClusterProblem.seen(problems), ClusterProblem.help(problems));
+        }
+        return state.renewal.step() == RenewalStep.NONE || call.done().isPresent()
+                ? new Change.None<>()
+                : new Change.Some<>(
+                        List.of(Act.quiet(Act.Kind.CHECK, "step", state.renewal.description())),
+                        state,
+                        Set.of());
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<RenewalPreflightArguments> call) {
+        RenewalStep step = state.renewal.step();
+        return new ResultBuilder()
+                .put("step", step.toString())
+                .put("restarts", step == RenewalStep.TRUST || step == RenewalStep.DROP)
+                .put("working", state.renewal.working())
+                .put("next", state.renewal.next())
+                .fields();
+    }
+}

@@ -1,0 +1,190 @@
+package dev.rappel.modules.etcd.downgrade;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
+import dev.rappel.modules.etcd.host.binary.RollbackVersion;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Forces every member to write a Raft snapshot from which the rollback version can start. */
+public final class RaftSnapshotModule
+        implements Module<RaftSnapshotArguments, RaftSnapshotModule.State> {
+    /**
+     * The version that writes the unreadable log entries. Enabling a downgrade to it forces the
+     * snapshots.
+     */
+    private static final MinorVersion OLD = new MinorVersion(3, 5);
+
+    /**
+     * The state of the cluster.
+     *
+     * @param without the hosts whose members need a newer snapshot
+     */
+    public record State(ClusterState cluster, List<String> without) {
+        public State {
+            without = List.copyOf(without);
+        }
+    }
+
+    public static final ModuleSpec<RaftSnapshotArguments> SPEC =
+            ModuleSpec.of(
+                    "etcd.raft_snapshot",
+                    RaftSnapshotArguments.class,
+                    """
+                    Ensures that every member has a raft snapshot from which the rollback \
+                    version can start. etcd 3.7.0 to 3.7.3 crash on log entries written by 3.5; \
+                    a newer snapshot skips them. If a member lacks one, a downgrade to 3.5 is \
+                    enabled, which makes every member write a snapshot, and then cancelled. No \
+                    member is restarted.\
+                    """,
+                    """
+                    - name: Write raft snapshots that 3.7 can start from
+                      etcd.raft_snapshot:
+                        version: "3.7"
+                      become: true
+                      run_once: true
+                    """);
+
+    private final MemberDiscovery discovery;
+
+    public RaftSnapshotModule(MemberDiscovery discovery) {
+        this.discovery = discovery;
+    }
+
+    @Override
+    public ModuleSpec<RaftSnapshotArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<RaftSnapshotArguments> call) {
+        MemberAccessByHost connections = MemberAccessByHost.of(call, RaftSnapshotArguments::access);
+        MinorVersion to = MinorVersion.of(call.args().version());
+        return new ObservationMethod.Direct<>(host -> {
+            List<HostAccess> all = host.partitionHosts();
+            Optional<VersionNumber> release = ArchiveVersionReader.given(call);
+            List<Boolean> without =
+                    Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
+            return new State(
+                    ClusterQuery.at(host, connections),
+                    all.stream()
+                            .filter(h -> without.get(all.indexOf(h)))
+                            .map(HostAccess::name)
+                            .toList());
+        });
+    }
+
+    /**
+     * Whether the member would crash when started with the rollback version. One that already runs
+     * it is safe.
+     */
+    private boolean needsSnapshot(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MinorVersion to,
+            Optional<VersionNumber> release)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, connections.of(host).unit());
+        boolean runs =
+                member.process()
+                        .flatMap(DiscoveredMember.RunningMember::version)
+                        .map(MinorVersion::of)
+                        .filter(to::equals)
+                        .isPresent();
+        VersionNumber next = RollbackVersion.of(member, to, release).orElse(oldest(to));
+        return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
+    }
+
+    /** Assumes the oldest patch release when the actual one is unknown. */
+    private static VersionNumber oldest(MinorVersion minor) {
+        return VersionNumber.parse(minor + ".0").orElseThrow();
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<RaftSnapshotArguments> call) {
+        if (state.without.isEmpty()) {
+            return new Change.None<>();
+        }
+        String hosts = String.join(", ", state.without);
+        List<String> silent = state.cluster.silent().stream().map(MemberReport::host).toList();
+        List<String> others =
+                state.cluster.answered().stream()
+                        .filter(a -> !DowngradeProgress.is(a.status().version(), OLD.next()))
+                        .map(MemberReport::host)
+                        .toList();
+        if (!silent.isEmpty() || !others.isEmpty()) {
+            return new Change.Blocked<>(
+                    "etcd 3.7.0 to 3.7.3 crash at startup on the log of %s, which has entries written by"
+                                    .formatted(hosts)
+                            + " 3.5. A raft snapshot would skip them, but members write one"
+                            + " only while all run %s, and %s %s not"
+                                    .formatted(
+                                            OLD.next(),
+                                            String.join(
+                                                    ", ",
+                                                    Stream.concat(silent.stream(), others.stream())
+                                                            .toList()),
+                                            silent.size() + others.size() == 1 ? "does" : "do"),
+                    (silent.isEmpty()
+                                    ? ""
+                                    : "start etcd on " + String.join(", ", silent) + " first; or ")
+                            + "roll back to a later 3.7: -e etcd_old_archive=/path/to/etcd-v3.7.4-linux-amd64.tar.gz",
+                    Change.Lifted.BY_ACTS);
+        }
+        return new Change.Some<>(
+                List.of(
+                        Act.quiet(
+                                Act.Kind.CHANGE,
+                                "raft snapshots",
+                                "force one on every member: the log of "
+                                        + hosts
+                                        + " has entries written by 3.5, which crash 3.7.0 to 3.7.3")),
+                new State(state.cluster, List.of()),
+                Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<RaftSnapshotArguments> call, Act act)
+            throws Failure, InterruptedException {
+        DowngradeSwitch switching =
+                new DowngradeSwitch(
+                        host,
+                        MemberAccessByHost.of(call, RaftSnapshotArguments::access),
+                        call.args().timeout());
+        switching.enable(OLD);
+        switching.cancel();
+        return ModuleCall.nothing();
+    }
+
+    @Override
+    public Undo undo(
+            State before, ModuleCall<RaftSnapshotArguments> call, Change.Some<State> change) {
+        return new Undo.Nothing();
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<RaftSnapshotArguments> call) {
+        return ModuleCall.nothing();
+    }
+}

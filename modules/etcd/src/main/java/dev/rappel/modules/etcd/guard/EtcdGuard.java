@@ -1,0 +1,73 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.restart.DataMountCheck;
+import dev.rappel.modules.etcd.host.restart.MemberRebootArguments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Protects the quorum of every etcd cluster that has a member on a disrupted host. */
+public final class EtcdGuard implements ServiceGuard {
+    @Override
+    public String service() {
+        return "etcd";
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
+            throws Failure, InterruptedException {
+        HostMembers onHost =
+                HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()), targets);
+        if (targets.contains(new Disruption.WholeHost())) {
+            requireDataAfterReboot(host, onHost, settings);
+        }
+        boolean alone =
+                onHost.members().stream().filter(HostMembers.Member::isRunning).count() == 1;
+        List<ServiceMember> affected = new ArrayList<>();
+        for (HostMembers.Member member : onHost.affectedBy(targets)) {
+            GuardedMember.find(
+                            host,
+                            member,
+                            EtcdGuardSettings.connections(settings, host, member, alone),
+                            settings.fromVariables(EtcdGuardSettings.class, host.name()))
+                    .ifPresent(affected::add);
+        }
+        return affected;
+    }
+
+    /** Also checks stopped members, which would start with an empty data directory too. */
+    private static void requireDataAfterReboot(
+            HostAccess host, HostMembers onHost, GuardSettings settings)
+            throws Failure, InterruptedException {
+        // Without a task the guard is only ordering hosts. etcd.reboot runs this check itself.
+        if (settings.taskArguments(host.name())
+                .filter(arguments -> !(arguments instanceof MemberRebootArguments))
+                .isEmpty()) {
+            return;
+        }
+        for (HostMembers.Member member : onHost.members()) {
+            if (member.kind() == HostMembers.Kind.OTHER) {
+                continue;
+            }
+            Optional<HostProblem> loss =
+                    DataMountCheck.ofUnit(
+                            host,
+                            member.unit(),
+                            settings.fromVariables(EtcdGuardSettings.Mounts.class, host.name())
+                                    .assumeMounted());
+            if (loss.isPresent()) {
+                throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
+                        .why(loss.get().what())
+                        .help(loss.get().help());
+            }
+        }
+    }
+}

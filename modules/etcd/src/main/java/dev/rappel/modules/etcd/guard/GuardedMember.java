@@ -1,0 +1,417 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.restart.CrashLoopWatch;
+import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An etcd member that is about to be interrupted.
+ *
+ * @param status its status before the interruption; empty if it did not respond
+ * @param refusal why it rejects reads although it responds; it then rejects a leadership transfer
+ *     too
+ * @param cluster the cluster ID; empty if no member could be queried
+ * @param crashes detects a crash loop during startup; empty if it is not run by systemd
+ * @param peers the peer connections that worked right before the interruption
+ */
+record GuardedMember(
+        String unit,
+        MemberAccessByHost connections,
+        EtcdGuardSettings settings,
+        Optional<MemberStatus> status,
+        Optional<String> refusal,
+        Optional<Long> cluster,
+        Optional<CrashLoopWatch> crashes,
+        AtomicReference<@Nullable PeerConnections> peers)
+        implements ServiceMember {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MAX_STATE_AGE = Duration.ofMillis(500);
+
+    /** The errors that prove a member is not serving, as opposed to rejecting this client. */
+    private static final Set<MemberReason> NOT_SERVING =
+            EnumSet.of(
+                    MemberReason.TIMEOUT, MemberReason.NO_LEADER, MemberReason.CONNECTION_REFUSED);
+
+    /**
+     * Queries a running member. Returns empty if there is evidence that it contributes to no
+     * quorum: restarting such members one at a time would wait forever for the first to serve.
+     */
+    static Optional<GuardedMember> find(
+            HostAccess host,
+            HostMembers.Member member,
+            MemberAccessByHost connections,
+            EtcdGuardSettings settings)
+            throws Failure, InterruptedException {
+        Countdown time = new Countdown(settings.quorumTimeout());
+        while (true) {
+            ClusterState state = ClusterQuery.of(List.of(host), connections);
+            if (state.listed().isEmpty()) {
+                state = ClusterSurvey.of(host, connections);
+            }
+            Optional<MemberStatus> status =
+                    state.on(host.name()).map(MemberReport.Answered::status);
+            Optional<String> refusal =
+                    status.isPresent() && !state.listed().isEmpty()
+                            ? refusal(host, connections)
+                            : Optional.empty();
+            GuardedMember found =
+                    new GuardedMember(
+                            member.unit(),
+                            connections,
+                            settings,
+                            status.filter(_ -> refusal.isEmpty()),
+                            refusal,
+                            state.answered().stream()
+                                    .map(answered -> answered.status().cluster())
+                                    .findFirst(),
+                            member.kind() == HostMembers.Kind.UNIT
+                                    ? Optional.of(new CrashLoopWatch(member.unit()))
+                                    : Optional.empty(),
+                            new AtomicReference<>());
+            Problem problem = Problem.of(state, host);
+            if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
+                return Optional.of(found);
+            }
+            if (PeerCensus.take(host, connections)
+                    .provesNoQuorum(member.state() == HostMembers.State.ACTIVE)) {
+                return Optional.empty();
+            }
+            if (status.filter(reported -> reported.leader() == 0).isEmpty()) {
+                return Optional.of(found);
+            }
+            if (time.isOver()) {
+                return Optional.empty(); // longer than any election
+            }
+            host.reportProgress("waiting " + time + ": " + host.name() + " has no leader");
+            host.pause(RETRY_INTERVAL);
+        }
+    }
+
+    /**
+     * With authentication enabled, a client certificate may be allowed only to list the members.
+     */
+    private static Optional<String> refusal(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            var _ = rpc.serializableRead(READ_TIMEOUT);
+            return Optional.empty();
+        } catch (Failure failure) {
+            return MemberReason.of(failure) == MemberReason.LOGIN_NEEDED
+                    ? Optional.of(failure.why())
+                    : Optional.empty();
+        }
+    }
+
+    /** Why a member did not return the member list. */
+    private record Problem(MemberReason reason, String text) {
+        static Problem of(ClusterState state, HostAccess host) {
+            Optional<Problem> silent =
+                    state.silent().stream()
+                            .filter(report -> report.host().equals(host.name()))
+                            .map(report -> new Problem(report.reason(), report.why()))
+                            .findFirst();
+            return silent.or(() ->
+                            state.on(host.name())
+                                    .map(answered ->
+                                            answered.status().leader() == 0
+                                                    ? new Problem(
+                                                            MemberReason.NO_LEADER,
+                                                            "it has no leader")
+                                                    : answered.readFailure()
+                                                            .map(failure ->
+                                                                    new Problem(
+                                                                            failure.reason(),
+                                                                            failure.why()))
+                                                            .orElse(
+                                                                    new Problem(
+                                                                            MemberReason.LEARNER,
+                                                                            "a learner cannot list the members"))))
+                    .orElse(new Problem(MemberReason.UNKNOWN, "it does not respond"));
+        }
+    }
+
+    @Override
+    public Optional<String> clusterId() {
+        return cluster.map(MemberStatus::hex);
+    }
+
+    @Override
+    public boolean isLeader(HostAccess host) throws InterruptedException {
+        if (status.isEmpty() || host.isPlanning()) {
+            return status.filter(MemberStatus::leads).isPresent();
+        }
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            return rpc.status().leads();
+        } catch (Failure unknown) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean isStartedBy(Disruption.Target target) {
+        return switch (target) {
+            case Disruption.Unit(String name) -> HostMembers.isSameUnit(name, unit);
+            case Disruption.Container(String name) -> name.equals("etcd");
+            case Disruption.WholeHost _ -> true;
+        };
+    }
+
+    @Override
+    public GuardVerdict canSpare(HostAccess host, Situation situation)
+            throws Failure, InterruptedException {
+        Countdown time = new Countdown(settings.quorumTimeout());
+        while (true) {
+            GuardVerdict verdict = judgeNow(host, situation);
+            if (!(verdict instanceof GuardVerdict.Denied denied)
+                    || denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
+                    || situation.purpose() == Purpose.PLAN
+                    || time.isOver()) {
+                return verdict;
+            }
+            host.reportProgress("waiting " + time + ": " + denied.why());
+            host.pause(RETRY_INTERVAL);
+        }
+    }
+
+    /** Queries the cluster; before an act, also records which peer connections work. */
+    private GuardVerdict judgeNow(HostAccess host, Situation situation)
+            throws Failure, InterruptedException {
+        ClusterState state = ClusterSurvey.of(host, connections);
+        if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
+            return judge(host, situation, state);
+        }
+        Countdown fresh = new Countdown(MAX_STATE_AGE);
+        PeerConnections before = PeerConnections.beforeRestart(host, connections, state);
+        // Not checked in a plan, whose earlier acts may repair the peer.
+        List<ClusterProblem> isolated = before.isolatedPeers(host);
+        if (!isolated.isEmpty()) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.PEERS_UNHEALTHY,
+                    ClusterProblem.seen(isolated),
+                    ClusterProblem.help(isolated),
+                    ModuleCall.nothing());
+        }
+        peers.set(before);
+        return judge(host, situation, fresh.isOver() ? ClusterSurvey.of(host, connections) : state);
+    }
+
+    private GuardVerdict judge(HostAccess host, Situation situation, ClusterState state)
+            throws Failure, InterruptedException {
+        Optional<MemberStatus> self = state.on(host.name()).map(MemberReport.Answered::status);
+        if (self.filter(MemberStatus::learner).isPresent()) {
+            return new GuardVerdict.Allowed(new ResultBuilder().put("learner", true).fields());
+        }
+        if (refusal.isPresent()) {
+            return QuorumRules.judgeBlind(
+                    PeerCensus.take(host, connections),
+                    situation,
+                    refusal.get(),
+                    QuorumRules.remedy(MemberReason.LOGIN_NEEDED));
+        }
+        if (state.listed().isEmpty()) {
+            Problem problem = Problem.of(state, host);
+            if (self.isPresent() && NOT_SERVING.contains(problem.reason())) {
+                return new GuardVerdict.Denied(
+                        GuardVerdict.Reason.PEERS_UNHEALTHY,
+                        "etcd on " + host.name() + " has no quorum now: " + problem.text(),
+                        QuorumRules.remedy(problem.reason()),
+                        ModuleCall.nothing());
+            }
+            return QuorumRules.judgeBlind(
+                    PeerCensus.take(host, connections),
+                    situation,
+                    problem.text(),
+                    QuorumRules.remedy(problem.reason()));
+        }
+        Set<Long> stopped =
+                situation.stopped().stream()
+                        .flatMap(other ->
+                                other instanceof GuardedMember member
+                                        ? member.status().stream()
+                                        : Stream.empty())
+                        .map(MemberStatus::id)
+                        .collect(Collectors.toSet());
+        GuardVerdict verdict =
+                QuorumRules.judge(
+                        state,
+                        host.name(),
+                        self.or(() -> status).map(MemberStatus::id),
+                        stopped,
+                        situation.started().size());
+        if (verdict instanceof GuardVerdict.Denied denied
+                && denied.reason() == GuardVerdict.Reason.PEERS_UNHEALTHY) {
+            Optional<PeerCensus> hidden = runningOutOfReach(host, state);
+            if (hidden.isPresent()) {
+                return QuorumRules.judgeBlind(
+                        hidden.get(),
+                        situation,
+                        "some members accept clients only on their own hosts",
+                        "include their hosts in the play");
+            }
+        }
+        return verdict;
+    }
+
+    /** Returns the peers if every unresponsive one is running but has no reachable client port. */
+    private static Optional<PeerCensus> runningOutOfReach(HostAccess host, ClusterState state)
+            throws InterruptedException {
+        if (host.partitionHosts().size() >= state.listed().size()
+                || state.on(host.name()).isEmpty()
+                || !state.answered().stream().allMatch(MemberReport.Answered::isHealthy)) {
+            return Optional.empty();
+        }
+        for (ListedMember voter : state.voters()) {
+            if (state.byId(voter.id()).isEmpty()) {
+                boolean reachable = false;
+                for (String url : voter.clientUrls()) {
+                    reachable |=
+                            !Endpoint.isLocalUrl(url)
+                                    && PeerCensus.port(host, url) == PeerCensus.Presence.ACTIVE;
+                }
+                if (reachable
+                        || PeerCensus.port(host, voter.peerUrls().getFirst())
+                                != PeerCensus.Presence.ACTIVE) {
+                    return Optional.empty();
+                }
+            }
+        }
+        List<String> peers =
+                state.voters().stream()
+                        .map(voter -> state.name(voter.id()))
+                        .filter(name -> !name.equals(host.name()))
+                        .toList();
+        return Optional.of(new PeerCensus(peers, List.of(), List.of()));
+    }
+
+    @Override
+    public void prepare(HostAccess host, Act remedy) throws Failure, InterruptedException {
+        var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
+    }
+
+    @Override
+    public void checkStartup(HostAccess host) throws Failure, InterruptedException {
+        if (crashes.isPresent()) {
+            crashes.get().check(host);
+        }
+    }
+
+    @Override
+    public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
+        Countdown time = new Countdown(settings.startDeadline());
+
+        long reported = 0;
+        while (true) {
+            HostMembers.State state =
+                    HostMembers.query(host, unit, List.of())
+                            .find(unit)
+                            .map(HostMembers.Member::state)
+                            .orElse(HostMembers.State.STOPPED);
+            if (state == HostMembers.State.STOPPED) {
+                return false;
+            }
+            Optional<String> problem =
+                    state == HostMembers.State.ACTIVE
+                            ? whyNotServing(host)
+                            : Optional.of(unit + " is starting or stopping");
+            if (problem.isEmpty()) {
+                PeerConnections before = peers.get();
+                if (before != null) {
+                    before.verify(host, settings.quorumTimeout());
+                }
+                return true;
+            }
+            checkStartup(host);
+            if (time.isOver()) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "etcd on "
+                                        + host.name()
+                                        + " has not recovered after "
+                                        + DurationText.print(settings.startDeadline()))
+                        .why(problem.get())
+                        .help(
+                                "see journalctl -u "
+                                        + unit
+                                        + "; if it is just slow to start, raise etcd_start_deadline");
+            }
+            if (time.elapsed().toSeconds() > reported) {
+                reported = time.elapsed().toSeconds();
+                host.reportProgress("waiting " + time + " for the member: " + problem.get());
+            }
+            host.pause(POLL_INTERVAL);
+        }
+    }
+
+    /** A linearizable read proves that the member has caught up with a quorum. */
+    private Optional<String> whyNotServing(HostAccess host) throws Failure, InterruptedException {
+        if (status.isEmpty()) {
+            return Optional.empty(); // it could not be queried before either
+        }
+        MemberStatus now;
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            if (status.get().learner()) {
+                var _ = rpc.serializableRead(READ_TIMEOUT);
+            } else {
+                var _ = rpc.read(READ_TIMEOUT);
+            }
+            now = rpc.status();
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return Optional.of(failure.getMessage());
+        }
+        MemberStatus before = status.get();
+        if (now.id() != before.id()
+                || now.cluster() != before.cluster()
+                || (!now.learner() && now.revision() < before.revision())) {
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "etcd on " + host.name() + " did not come back with its data")
+                    .why("it was " + describe(before) + ", and is now " + describe(now))
+                    .help("check its data directory and its configuration");
+        }
+        return Optional.empty();
+    }
+
+    private static String describe(MemberStatus status) {
+        return "member %s of cluster %s at revision %d"
+                .formatted(
+                        MemberStatus.hex(status.id()),
+                        MemberStatus.hex(status.cluster()),
+                        status.revision());
+    }
+}

@@ -1,0 +1,247 @@
+package dev.rappel.modules.etcd.health;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.rpc.DowngradeStatus;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the cluster is healthy. Reports problems immediately, or waits for them to clear if
+ * the task has a timeout.
+ */
+public final class HealthModule implements ReadOnlyModule<HealthArguments, HealthModule.State> {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /**
+     * After a partition, a member detects dead connections within 5 seconds and allows 2 seconds
+     * for a new one (rafthttp/peer.go, ConnReadTimeout; ServerConfig, peerDialTimeout); an election
+     * takes another second or two.
+     */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration ELECTION_POLL_INTERVAL = Duration.ofMillis(500);
+
+    /**
+     * The observed state of the cluster.
+     *
+     * @param keys the number of keys; -1 if they could not be counted
+     * @param pending whether a downgrade is enabled that no member reports, as with 3.5
+     */
+    public record State(
+            ClusterState cluster, List<ClusterProblem> problems, long keys, boolean pending) {
+        public State {
+            problems = List.copyOf(problems);
+        }
+    }
+
+    @Override
+    public ModuleSpec<HealthArguments> spec() {
+        return HealthSpecs.HEALTH;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<HealthArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            ClusterState cluster = settled(host, call);
+            List<ClusterProblem> problems = problems(host, call, cluster);
+            if (!problems.isEmpty()) {
+                return new State(cluster, problems, -1, false);
+            }
+            return new State(
+                    cluster,
+                    problems,
+                    keys(host, call, cluster),
+                    PendingDowngradeProbe.pending(host, connections(call), cluster)
+                            == DowngradeStatus.ON);
+        });
+    }
+
+    /**
+     * Queries the cluster, waiting briefly for the members to agree on a leader, as needed after a
+     * restart or a network partition.
+     */
+    private static ClusterState settled(HostAccess host, ModuleCall<HealthArguments> call)
+            throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(ELECTION_TIMEOUT);
+        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        while (call.args().timeout().isZero()
+                && ClusterHealthCheck.isElecting(cluster)
+                && !countdown.isOver()) {
+            host.reportProgress(
+                    "waiting up to "
+                            + ELECTION_TIMEOUT.toSeconds()
+                            + "s for the members to agree on a leader");
+            host.pause(ELECTION_POLL_INTERVAL);
+            cluster = ClusterQuery.at(host, connections(call));
+        }
+        return cluster;
+    }
+
+    private static MemberAccessByHost connections(ModuleCall<HealthArguments> call) {
+        return MemberAccessByHost.of(call, HealthArguments::access);
+    }
+
+    /**
+     * Returns the problems, preceded by a line on whether the cluster still serves. With {@code
+     * quorum}, unresponsive members count only if the quorum is lost.
+     */
+    static List<ClusterProblem> findings(ClusterState cluster, HealthArguments args) {
+        List<ClusterProblem> findings =
+                args.quorum() && cluster.hasQuorum()
+                        ? ClusterHealthCheck.ofAnswered(cluster)
+                        : ClusterHealthCheck.findings(cluster);
+        List<ClusterProblem> alarms =
+                args.allowAlarms()
+                        ? ClusterHealthCheck.alarms(cluster, a -> !a.isCorrupt())
+                        : List.of();
+        List<ClusterProblem> spare =
+                args.spareHosts() ? ClusterHealthCheck.nonMemberHosts(cluster) : List.of();
+        List<ClusterProblem> problems =
+                findings.stream().filter(f -> !alarms.contains(f) && !spare.contains(f)).toList();
+        return problems.isEmpty()
+                ? problems
+                : Stream.concat(ClusterHealthCheck.serving(cluster).stream(), problems.stream())
+                        .toList();
+    }
+
+    /**
+     * A check that waits for all members follows a change, so it also probes their peer
+     * connections. The check before a change does not: that change may be the repair.
+     */
+    private static List<ClusterProblem> problems(
+            HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
+            throws Failure, InterruptedException {
+        HealthArguments args = call.args();
+        List<ClusterProblem> findings = findings(cluster, args);
+        return findings.isEmpty() && !args.timeout().isZero() && !args.quorum()
+                ? PeerConnections.isolatedVoters(host, connections(call), cluster)
+                : findings;
+    }
+
+    private static long keys(
+            HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
+            throws Failure, InterruptedException {
+        HostAccess voter = cluster.voters(host.partitionHosts()).getFirst();
+        try (EtcdClient rpc = MemberConnector.open(voter, connections(call))) {
+            return rpc.countKeys();
+        }
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<HealthArguments> call) {
+        List<ClusterProblem> findings = state.problems;
+        if (findings.isEmpty()) {
+            return new Change.None<>();
+        }
+        if (call.args().timeout().isZero()) {
+            return new Change.Blocked<>(
+                    ClusterProblem.seen(findings),
+                    ClusterProblem.help(findings),
+                    Change.Lifted.BY_ACTS);
+        }
+        return new Change.Some<>(
+                List.of(Act.quiet(Act.Kind.CHECK, "cluster", "healthy")), state, ALL_RESULTS);
+    }
+
+    private static final Set<String> ALL_RESULTS =
+            Set.of(
+                    "members",
+                    "voters",
+                    "ids",
+                    "leader",
+                    "oldest",
+                    "newest",
+                    "minor",
+                    "downgrade",
+                    "alarms",
+                    "revision",
+                    "keys");
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<HealthArguments> call, Act act)
+            throws Failure, InterruptedException {
+        Poller.until(
+                host,
+                call.args().timeout(),
+                POLL_INTERVAL,
+                "the cluster is unhealthy",
+                () -> problems(host, call, ClusterQuery.at(host, connections(call))));
+        return ModuleCall.nothing();
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<HealthArguments> call) {
+        ClusterState cluster = state.cluster;
+        SequencedMap<String, Value> result = new LinkedHashMap<>();
+        result.put("members", new Value.Int(cluster.listed().size()));
+        result.put("voters", new Value.Int(cluster.voters().size()));
+        result.put(
+                "ids",
+                new Value.Text(
+                        cluster.listed().stream()
+                                .map(l -> MemberStatus.hex(l.id()))
+                                .sorted()
+                                .collect(Collectors.joining(","))));
+        result.put("leader", new Value.Text(cluster.leader().map(MemberReport::host).orElse("")));
+        List<VersionNumber> versions =
+                cluster.answered().stream()
+                        .flatMap(a -> VersionNumber.parse(a.status().version()).stream())
+                        .sorted()
+                        .toList();
+        if (!versions.isEmpty()) {
+            result.put("oldest", versions.getFirst());
+            result.put("newest", versions.getLast());
+            result.put("minor", new Value.Text(MinorVersion.of(versions.getLast()).toString()));
+        }
+        result.put(
+                "downgrade",
+                new Value.Bool(
+                        state.pending
+                                || cluster.answered().stream()
+                                        .flatMap(a -> a.status().downgrade().stream())
+                                        .anyMatch(MemberStatus.Downgrade::enabled)));
+        result.put(
+                "alarms",
+                new Value.Text(
+                        cluster.alarms().stream()
+                                .map(MemberAlarm::toString)
+                                .collect(Collectors.joining(","))));
+        result.put(
+                "revision",
+                new Value.Int(
+                        cluster.answered().stream()
+                                .mapToLong(a -> a.status().revision())
+                                .max()
+                                .orElse(0)));
+        result.put("keys", new Value.Int(state.keys));
+        return new Value.MapValue(result);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.rappel.modules.etcd.health;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Waits until the cluster is healthy, runs one version everywhere and holds the same data on all
+ * members. Divergent or lost data fails immediately, because waiting cannot fix it.
+ */
+public final class VerifyModule implements ReadOnlyModule<VerifyArguments, VerifyModule.State> {
+    private static final String KEYS = "keys";
+
+    /** The problems that are left, and the number of keys. */
+    public record State(List<ClusterProblem> findings, long keys) {
+        public State {
+            findings = List.copyOf(findings);
+        }
+    }
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    @Override
+    public ModuleSpec<VerifyArguments> spec() {
+        return HealthSpecs.VERIFY;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<VerifyArguments> call) {
+        // Hashing stalls a member's clients, so reuse the act's result instead of hashing again.
+        Optional<Value> keys = call.done().map(d -> d.fields().get(KEYS));
+        return keys.isPresent() && keys.get() instanceof Value.Int(long number, var _)
+                ? new ObservationMethod.Known<>(new State(List.of(), number))
+                : new ObservationMethod.Direct<>(host -> inspect(host, call));
+    }
+
+    private static State inspect(HostAccess host, ModuleCall<VerifyArguments> call)
+            throws Failure, InterruptedException {
+        VerifyArguments args = call.args();
+        MemberAccessByHost connections = MemberAccessByHost.of(call, VerifyArguments::access);
+        ClusterState cluster = ClusterQuery.at(host, connections);
+        List<ClusterProblem> findings = new ArrayList<>(ClusterHealthCheck.findings(cluster));
+        findings.addAll(MemberVersionCheck.findings(cluster, args.version()));
+        args.members()
+                .ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
+        if (findings.isEmpty()) {
+            findings.addAll(PeerConnections.isolatedVoters(host, connections, cluster));
+        }
+        if (!findings.isEmpty()) {
+            return new State(findings, 0);
+        }
+        // Hashing is expensive, so it runs only after all cheap checks pass.
+        DataComparison data = DataComparison.at(host, connections, cluster, args.hashTimeout());
+        data.checkNoWritesLost(args.revision());
+        return new State(data.findings(), data.keys());
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<VerifyArguments> call) {
+        if (state.findings.isEmpty()) {
+            return new Change.None<>();
+        }
+        return new Change.Some<>(
+                List.of(
+                        Act.quiet(
+                                Act.Kind.CHECK,
+                                "cluster",
+                                "at "
+                                        + call.args().version()
+                                        + ", healthy, data identical on all members")),
+                state,
+                Set.of(KEYS));
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<VerifyArguments> call, Act act)
+            throws Failure, InterruptedException {
+        VerifyArguments args = call.args();
+        AtomicLong keys = new AtomicLong();
+        Poller.until(
+                host,
+                args.timeout(),
+                POLL_INTERVAL,
+                "the cluster is not at " + args.version(),
+                () -> {
+                    State now = inspect(host, call);
+                    keys.set(now.keys());
+                    return now.findings();
+                });
+        return new ResultBuilder().put(KEYS, keys.get()).fields();
+    }
+
+    /**
+     * Reports a drop in the key count. That is not an error, since leases expire and clients delete
+     * keys.
+     */
+    @Override
+    public Optional<Message> message(State state, ModuleCall<VerifyArguments> call) {
+        long before = call.args().keys();
+        return state.findings.isEmpty() && state.keys < before
+                ? Optional.of(
+                        new Message(
+                                new Value.Text(
+                                        state.keys
+                                                + " keys, down from "
+                                                + before
+                                                + ": the others were deleted or have expired; no write was lost"),
+                                0))
+                : Optional.empty();
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<VerifyArguments> call) {
+        SequencedMap<String, Value> result = new LinkedHashMap<>();
+        result.put(KEYS, new Value.Int(state.keys));
+        return new Value.MapValue(result);
+    }
+}

@@ -1,0 +1,274 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.StaticPod;
+import dev.rappel.modules.etcd.host.member.SystemdUnit;
+import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Stages or installs the binaries of an etcd release on a host. */
+public final class BinaryModule implements Module<BinaryArguments, BinaryState> {
+    public static final ModuleSpec<BinaryArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.binary",
+                            BinaryArguments.class,
+                            """
+                            Stages or installs etcd, etcdctl and etcdutl from a release. The binaries are \
+                            uploaded, verified by checksum and test-run on the host before anything is \
+                            replaced. Each is replaced by an atomic rename, and the old one is kept next to \
+                            it, such as `etcd.3.7.1`. A missing etcdutl is installed next to etcd, except in \
+                            a downgrade. The member keeps running the old binary until `etcd.start`.\
+                            """,
+                            """
+                            - name: etcd 3.6.14 is installed
+                              etcd.binary:
+                                version: 3.6.14
+                                archive: etcd-v3.6.14-linux-amd64.tar.gz
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "path", ValueType.Simple.TEXT, "The path of the etcd binary."),
+                            new DeclaredOutput(
+                                    "installed", ValueType.Simple.TEXT, "The installed version."),
+                            new DeclaredOutput(
+                                    "shared",
+                                    new ValueType.ListType(ValueType.Simple.TEXT),
+                                    "Other units that run the same binary."));
+
+    /** Declares that the binaries of a version are staged on the host. */
+    private record Staged(String version) implements Effect {}
+
+    private final BinaryVersionCache digests;
+    private final MemberDiscovery discovery;
+    private final LocalReleaseCache releases;
+
+    public BinaryModule(BinaryVersionCache digests, LocalReleaseCache releases) {
+        this.digests = digests;
+        this.discovery = new MemberDiscovery(digests);
+        this.releases = releases;
+    }
+
+    @Override
+    public ModuleSpec<BinaryArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<BinaryState> observe(ModuleCall<BinaryArguments> call) {
+        String unit = call.args().unit();
+        return new ObservationMethod.Scripted<>(
+                discovery.ask(unit),
+                reply -> {
+                    DiscoveredMember member = discovery.answer(unit, reply);
+                    Optional<BinaryState> before =
+                            call.args().back() ? before(member, call) : Optional.empty();
+                    return before.isPresent()
+                            ? before.get()
+                            : programs(member).wanted(member, call);
+                });
+    }
+
+    private static Optional<BinaryState> before(
+            DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
+        MinorVersion minor = MinorVersion.of(call.args().version());
+        return RollbackVersion.isSuperseded(member, minor, ArchiveVersionReader.given(call))
+                ? Optional.empty()
+                : BinaryState.before(member, minor);
+    }
+
+    private VersionReplacement programs(DiscoveredMember member) {
+        return switch (member.supervisor()) {
+            case SystemdUnit _ -> new BinaryReplacement(releases);
+            case StaticPod _ -> new ImageReplacement();
+        };
+    }
+
+    public static String plain(VersionNumber version) {
+        return version.written().replaceFirst("^v", "");
+    }
+
+    @Override
+    public BinaryState predict(
+            BinaryState observed, ModuleCall<BinaryArguments> call, List<Act> earlier) {
+        boolean staged =
+                earlier.stream()
+                        .flatMap(act -> act.effects(Staged.class))
+                        .anyMatch(new Staged(observed.version())::equals);
+        return staged ? promised(observed, false, Optional.empty()) : observed;
+    }
+
+    @Override
+    public Change<BinaryState> diff(BinaryState state, ModuleCall<BinaryArguments> call) {
+        Optional<HostProblem> refusal = state.member().supervisor().refusal(state.member());
+        if (refusal.isPresent()) {
+            return refusal.get().blocked();
+        }
+        boolean stage = call.args().stage();
+        if (!stage && !state.member().programs().containsKey("etcd")) {
+            return VersionChangeCheck.noProgram(state.member()).blocked();
+        }
+        boolean old = !state.outdated().isEmpty();
+        Optional<HostProblem> readOnly =
+                stage || !old ? Optional.empty() : VersionChangeCheck.readOnlyDirectory(state.member());
+        if (readOnly.isPresent()) {
+            return readOnly.get().blocked();
+        }
+        Optional<MissingEtcdutl> etcdutl = MissingEtcdutl.of(state, call.args());
+        boolean mustStage = !state.isStaged() && (stage || old || etcdutl.isPresent());
+        Optional<HostProblem> barred =
+                mustStage ? VersionChangeCheck.noexecDirectory(state.member()) : Optional.empty();
+        if (barred.isPresent()) {
+            return barred.get().blocked();
+        }
+        List<Act> acts = new ArrayList<>();
+        if (mustStage) {
+            acts.add(
+                    programs(state.member())
+                            .stage(state, call)
+                            .having(List.of(new Staged(state.version()))));
+        }
+        if (!stage) {
+            for (String name : state.outdated()) {
+                acts.add(programs(state.member()).install(state, name));
+            }
+        }
+        etcdutl.map(MissingEtcdutl::install).ifPresent(acts::add);
+        return acts.isEmpty()
+                ? new Change.None<>()
+                : new Change.Some<>(acts, promised(state, !stage, etcdutl), Set.of());
+    }
+
+    private BinaryState promised(
+            BinaryState state, boolean active, Optional<MissingEtcdutl> etcdutl) {
+        Map<String, Program> programs = new HashMap<>(state.member().programs());
+        if (active) {
+            state.wanted()
+                    .forEach((name, sha256) ->
+                            programs.computeIfPresent(
+                                    name,
+                                    (_, old) ->
+                                            programs(state.member())
+                                                    .installed(old, sha256, state.version())));
+        }
+        etcdutl.ifPresent(added -> programs.put(MissingEtcdutl.NAME, added.installed()));
+        Map<String, Map<String, String>> staged = new HashMap<>(state.member().staged());
+        staged.put(state.version(), state.wanted());
+        return new BinaryState(
+                state.member().withPrograms(programs, staged),
+                state.version(),
+                state.wanted(),
+                state.kept());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<BinaryArguments> call, Act act)
+            throws Failure, InterruptedException {
+        if (!stages(act)) {
+            MemberScripts.all(
+                    host,
+                    act.subject()
+                            + (act.kind() == Act.Kind.CREATE
+                                    ? " was not installed"
+                                    : " was not replaced"),
+                    act.steps());
+            return ModuleCall.nothing();
+        }
+        Map<String, String> uploadedDigests = new HashMap<>();
+        for (Step step : act.steps()) {
+            if (step instanceof Step.Put(var upload)) {
+                uploadedDigests.put(
+                        upload.target().substring(upload.target().lastIndexOf('/') + 1),
+                        upload.content().sha256());
+            }
+            String output =
+                    MemberScripts.one(
+                            host,
+                            "the binaries of etcd " + call.args().version() + " were not staged",
+                            step);
+            output.lines().forEach(line -> cacheDigest(uploadedDigests, line.split(" ", 3)));
+        }
+        return ModuleCall.nothing();
+    }
+
+    /** Caches the digest that the host has just verified, to avoid hashing the file again. */
+    private void cacheDigest(Map<String, String> uploadedDigests, String[] fields) {
+        if (fields.length == 3 && uploadedDigests.containsKey(fields[0])) {
+            digests.learn(fields[1], uploadedDigests.get(fields[0]), fields[2]);
+        }
+    }
+
+    @Override
+    public Undo undo(
+            BinaryState before, ModuleCall<BinaryArguments> call, Change.Some<BinaryState> change) {
+        VersionReplacement programs = programs(before.member());
+        List<Step> steps = new ArrayList<>();
+        for (Act act : change.acts().reversed()) {
+            if (stages(act)) {
+                if (before.staged().isEmpty()) {
+                    steps.addAll(programs.unstage(act));
+                }
+                continue;
+            }
+            for (Program old : before.member().programs().values()) {
+                if (old.path().equals(act.subject())) {
+                    steps.addAll(programs.putBack(before, old));
+                }
+            }
+        }
+        // Last: behind a version link, the path may until then refer to a file that was already
+        // there.
+        MissingEtcdutl.of(before, call.args()).map(MissingEtcdutl::remove).ifPresent(steps::add);
+        return new Undo.Steps(steps);
+    }
+
+    private static boolean stages(Act act) {
+        return act.effects(Staged.class).findAny().isPresent();
+    }
+
+    private static Value.ListValue shared(DiscoveredMember member) {
+        return new Value.ListValue(
+                member.others().stream()
+                        .filter(other -> other.endsWith(".service"))
+                        .<Value>map(Value.Text::new)
+                        .toList());
+    }
+
+    @Override
+    public Value.MapValue result(BinaryState state, ModuleCall<BinaryArguments> call) {
+        Optional<Program> etcd = Optional.ofNullable(state.member().programs().get("etcd"));
+        return new ResultBuilder()
+                .put("path", etcd.map(Program::path).orElse(""))
+                .put(
+                        "installed",
+                        etcd.flatMap(Program::version).map(VersionNumber::written).orElse(""))
+                .put("shared", shared(state.member()))
+                .fields();
+    }
+}

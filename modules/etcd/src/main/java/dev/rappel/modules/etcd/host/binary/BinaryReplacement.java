@@ -1,0 +1,241 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.VersionLink;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Replaces the installed etcd binaries with those of a release archive. */
+final class BinaryReplacement implements VersionReplacement {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final LocalReleaseCache releases;
+
+    BinaryReplacement(LocalReleaseCache releases) {
+        this.releases = releases;
+    }
+
+    @Override
+    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call)
+            throws Failure {
+        FileContent.Local archive = archive(call);
+        VersionNumber version = ArchiveVersionReader.wanted(archive, call.args().version());
+        Map<String, String> wanted = new HashMap<>();
+        releases.of(archive)
+                .programs()
+                .forEach((name, content) -> {
+                    if (!call.args().back() || wasChanged(member, name)) {
+                        wanted.put(name, content.sha256());
+                    }
+                });
+        return new BinaryState(member, BinaryModule.plain(version), wanted, false);
+    }
+
+    /** Whether the downgrade replaced this binary. A rollback leaves the others alone. */
+    private static boolean wasChanged(DiscoveredMember member, String name) {
+        Program installed = member.programs().get(name);
+        return name.equals("etcd") || (installed != null && !installed.kept().isEmpty());
+    }
+
+    private static FileContent.Local archive(ModuleCall<BinaryArguments> call) throws Failure {
+        if (call.contents().get("archive") instanceof FileContent.Local archive
+                && Files.isRegularFile(archive.file())) {
+            return archive;
+        }
+        String version = BinaryModule.plain(call.args().version());
+        boolean back = call.args().back();
+        throw Failure.of(
+                        Failure.Kind.INVALID,
+                        call.args()
+                                .archive()
+                                .filter(file -> !file.isEmpty())
+                                .map(file -> file + " cannot be read")
+                                .orElse(
+                                        (back
+                                                        ? "this host has no etcd binary of version "
+                                                        : "no release archive was given for version ")
+                                                + version))
+                .help(
+                        "pass the local archive of %s: -e %s=etcd-v%s….tar.gz"
+                                .formatted(
+                                        version,
+                                        back ? "etcd_old_archive" : "etcd_archive",
+                                        version));
+    }
+
+    @Override
+    public Act stage(BinaryState state, ModuleCall<BinaryArguments> call) {
+        String folder = directory(state);
+        List<Step> steps = new ArrayList<>();
+        steps.add(MemberScripts.run("folder.sh", TIMEOUT, folder));
+        for (String name : LocalRelease.NAMES) {
+            String sha256 = state.wanted().get(name);
+            if (sha256 != null) {
+                steps.add(new Step.Put(upload(call, folder, name, sha256)));
+            }
+        }
+        steps.add(MemberScripts.run("staged.sh", TIMEOUT, folder, state.version()));
+        return Act.quiet(
+                Act.Kind.CREATE,
+                folder,
+                String.join(", ", state.wanted().keySet().stream().sorted().toList())
+                        + " staged and verified, 0755, root:root",
+                steps.toArray(Step[]::new));
+    }
+
+    /**
+     * Returns the upload of a binary from the local cache, which is keyed by the archive's digest.
+     */
+    private static Upload upload(
+            ModuleCall<BinaryArguments> call, String folder, String name, String sha256) {
+        FileContent.Local archive =
+                (FileContent.Local) Objects.requireNonNull(call.contents().get("archive"));
+        Path file = LocalRelease.place(archive, name);
+        return new Upload(
+                new FileContent.Local(file, sha256, file.toFile().length()),
+                folder + "/" + name,
+                "755",
+                Optional.of("root:root"));
+    }
+
+    @Override
+    public List<Step> unstage(Act staged) {
+        return List.of(MemberScripts.run("unstage.sh", TIMEOUT, staged.subject()));
+    }
+
+    @Override
+    public Act install(BinaryState state, String name) {
+        Program old = Objects.requireNonNull(state.member().programs().get(name));
+        String before = old.version().map(VersionNumber::written).orElse("unknown version");
+        String source = state.kept() ? old.beside(state.version()) : directory(state) + "/" + name;
+        String difference = before + " → " + state.version();
+        Map<String, String> versions =
+                Map.of(
+                        "from",
+                        old.version().map(VersionNumber::written).orElse(""),
+                        "to",
+                        state.version());
+        Optional<VersionLink> turned = turned(old, state.version());
+        if (turned.isPresent()) {
+            VersionLink link = turned.get();
+            Step place =
+                    MemberScripts.run(
+                            "place.sh",
+                            TIMEOUT,
+                            old.path(),
+                            source,
+                            kept(old),
+                            link.path(),
+                            link.target());
+            // place.sh finds the old binary through the link, so it is switched once all are in
+            // place.
+            Act act =
+                    state.isLastBehindLink(name)
+                            ? Act.quiet(
+                                    Act.Kind.CHANGE,
+                                    old.path(),
+                                    difference
+                                            + "; "
+                                            + link.path()
+                                            + " is switched to "
+                                            + link.target(),
+                                    place,
+                                    switchLink(link))
+                            : Act.quiet(
+                                    Act.Kind.CHANGE,
+                                    old.path(),
+                                    difference + " in " + link.target(),
+                                    place);
+            return act.detailing(versions);
+        }
+        return Act.quiet(
+                        Act.Kind.CHANGE,
+                        old.path(),
+                        difference + (name.equals("etcd") ? namingWarning(state, before) : ""),
+                        MemberScripts.run("activate.sh", TIMEOUT, old.path(), source, kept(old)))
+                .detailing(versions);
+    }
+
+    @Override
+    public Program installed(Program old, String sha256, String version) {
+        return new Program(
+                old.path(), sha256, VersionNumber.parse(version), old.kept(), turned(old, version));
+    }
+
+    @Override
+    public List<Step> putBack(BinaryState before, Program old) {
+        String stays = old.version().filter(old.kept()::contains).isPresent() ? "stays" : "";
+        Optional<VersionLink> turned = turned(old, before.version());
+        return turned.isPresent()
+                ? List.of(
+                        switchLink(old.link().orElseThrow()),
+                        MemberScripts.run(
+                                "unplace.sh",
+                                TIMEOUT,
+                                turned.get().path(),
+                                turned.get().target(),
+                                kept(old),
+                                stays))
+                : List.of(
+                        MemberScripts.run("deactivate.sh", TIMEOUT, old.path(), kept(old), stays));
+    }
+
+    /**
+     * Returns the version link as it will be; empty if there is none, or if the binary is replaced
+     * by another build of the same version.
+     */
+    private static Optional<VersionLink> turned(Program old, String version) {
+        return old.link()
+                .flatMap(link ->
+                        old.version()
+                                .map(v -> link.retargeted(v.written(), version))
+                                .filter(turned -> !turned.equals(link)));
+    }
+
+    /**
+     * Returns a warning if a symlink will be replaced, or if the directory is named after the old
+     * version.
+     */
+    private static String namingWarning(BinaryState state, String before) {
+        if (state.member().home().isEmpty()) {
+            return "; the symlink is replaced by a file: if you switch versions with symlinks, recreate it afterwards";
+        }
+        return state.member()
+                .home()
+                .filter(h -> new VersionedDirectory(h).isRightOnlyFor(before, state.version()))
+                .map(h ->
+                        "; its directory "
+                                + h
+                                + " is still named after the old version: to avoid that, point ExecStart at a symlink to the binary")
+                .orElse("");
+    }
+
+    /** Returns the backup path of a binary, such as {@code etcd.3.7.1} next to {@code etcd}. */
+    private static String kept(Program old) {
+        return old.beside(old.version().map(VersionNumber::written).orElse("old"));
+    }
+
+    private static Step switchLink(VersionLink link) {
+        return MemberScripts.run("link.sh", TIMEOUT, link.path(), link.target());
+    }
+
+    private static String directory(BinaryState state) {
+        return MemberScripts.STAGING_DIRECTORY + "/" + state.version();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.VersionLink;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The installed and the desired etcd binaries of a host.
+ *
+ * @param member the host's member, including its installed and staged binaries
+ * @param version the desired version
+ * @param wanted the SHA-256 of the desired binaries, by name
+ * @param kept whether the desired binaries are backups from an earlier change; their SHA-256 is
+ *     then unknown
+ */
+public record BinaryState(
+        DiscoveredMember member, String version, Map<String, String> wanted, boolean kept) {
+    public BinaryState {
+        wanted = Map.copyOf(wanted);
+    }
+
+    /**
+     * Returns the state that restores the binaries of a previous minor version; empty if etcd is at
+     * another minor version and the host has no backup of this one.
+     */
+    public static Optional<BinaryState> before(DiscoveredMember member, MinorVersion minor) {
+        Map<String, String> changed = new HashMap<>();
+        Optional<VersionNumber> newest = Optional.empty();
+        for (String name : LocalRelease.NAMES) {
+            DiscoveredMember.Program installed = member.programs().get(name);
+            if (installed == null || installed.isOf(minor)) {
+                continue;
+            }
+            newest =
+                    newest.or(() ->
+                            installed.kept().stream()
+                                    .filter(v -> MinorVersion.of(v).equals(minor))
+                                    .max(Comparator.naturalOrder()));
+            if (newest.filter(installed.kept()::contains).isPresent()) {
+                changed.put(name, "");
+            } else if (name.equals("etcd")) {
+                return Optional.empty();
+            }
+        }
+        String version = newest.map(VersionNumber::written).orElseGet(minor::toString);
+        return Optional.of(new BinaryState(member, version, changed, true));
+    }
+
+    /** Whether all desired binaries are on the host. */
+    boolean isStaged() {
+        return kept || staged().entrySet().containsAll(wanted.entrySet());
+    }
+
+    /** Returns the SHA-256 of the staged binaries of this version, by name. */
+    Map<String, String> staged() {
+        return member.staged().getOrDefault(version, Map.of());
+    }
+
+    /**
+     * Returns the names of the binaries to replace, in order. Those behind a version link come
+     * last, because switching it changes what every path through it refers to.
+     */
+    List<String> outdated() {
+        return LocalRelease.NAMES.stream()
+                .filter(this::isOld)
+                .sorted(Comparator.comparing(name -> linkPath(name).isPresent()))
+                .toList();
+    }
+
+    /** Whether no binary that is replaced after this one is reached through its version link. */
+    boolean isLastBehindLink(String name) {
+        List<String> names = outdated();
+        return names.stream()
+                .skip(names.indexOf(name) + 1L)
+                .map(this::linkPath)
+                .noneMatch(linkPath(name)::equals);
+    }
+
+    private Optional<String> linkPath(String name) {
+        return Optional.ofNullable(member.programs().get(name))
+                .flatMap(DiscoveredMember.Program::link)
+                .map(VersionLink::path);
+    }
+
+    /** Whether this binary is installed and differs from the desired one. */
+    boolean isOld(String name) {
+        DiscoveredMember.Program installed = member.programs().get(name);
+        String sha256 = wanted.get(name);
+        return installed != null && sha256 != null && !installed.sha256().equals(sha256);
+    }
+}

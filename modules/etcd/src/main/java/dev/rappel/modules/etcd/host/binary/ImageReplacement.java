@@ -1,0 +1,125 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Replaces the etcd image in a static pod manifest. */
+final class ImageReplacement implements VersionReplacement {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    /** The tag suffix of the etcd images published by Kubernetes. */
+    private static final String TAG_SUFFIX = "-0";
+
+    @Override
+    public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call)
+            throws Failure {
+        VersionNumber version = call.args().version();
+        Optional<String> image = call.args().image().filter(name -> !name.isEmpty());
+        if (image.isEmpty() && ArchiveVersionReader.isMinor(version)) {
+            throw Failure.of(
+                            Failure.Kind.INVALID,
+                            "cannot choose an image for etcd "
+                                    + version
+                                    + " without a patch version")
+                    .help(
+                            "specify the full version, such as -e etcd_target="
+                                    + version
+                                    + ".17, or the image: -e etcd_image=NAME:TAG");
+        }
+        String written =
+                image.flatMap(ArchiveVersionReader::ofImage)
+                        .map(VersionNumber::written)
+                        .orElse(BinaryModule.plain(version));
+        String name =
+                image.orElseGet(() ->
+                        installed(member).replaceFirst(":[^:/]*$", "")
+                                + ":"
+                                + written
+                                + TAG_SUFFIX);
+        return new BinaryState(member, written, Map.of("etcd", name), false);
+    }
+
+    private static String installed(DiscoveredMember member) {
+        return Objects.requireNonNull(member.programs().get("etcd")).path();
+    }
+
+    @Override
+    public Act stage(BinaryState state, ModuleCall<BinaryArguments> call) {
+        String image = Objects.requireNonNull(state.wanted().get("etcd"));
+        List<Step> steps = new ArrayList<>();
+        String archive = "";
+        if (call.contents().get("image_archive") instanceof FileContent.Local local) {
+            archive = MemberScripts.STAGING_DIRECTORY + "/image.tar";
+            steps.add(MemberScripts.run("folder.sh", TIMEOUT, MemberScripts.STAGING_DIRECTORY));
+            steps.add(new Step.Put(new Upload(local, archive, "600", Optional.of("root:root"))));
+        }
+        steps.add(MemberScripts.pod("image.sh", TIMEOUT, image, archive));
+        return Act.quiet(
+                Act.Kind.CREATE,
+                image,
+                archive.isEmpty() ? "from its registry" : "from the archive",
+                steps.toArray(Step[]::new));
+    }
+
+    /** Does nothing: the kubelet garbage-collects unused images when the disk fills up. */
+    @Override
+    public List<Step> unstage(Act staged) {
+        return List.of();
+    }
+
+    @Override
+    public Act install(BinaryState state, String name) {
+        DiscoveredMember member = state.member();
+        String image = image(state);
+        return Act.quiet(
+                        Act.Kind.CHANGE,
+                        installed(member),
+                        "→ " + image + " in " + member.property("Manifest"),
+                        write(member, image).toArray(Step[]::new))
+                .detailing(Map.of("image", image));
+    }
+
+    /**
+     * Returns the requested image or, in a rollback, the previous image that is still on the host.
+     */
+    private static String image(BinaryState state) {
+        String wanted = Objects.requireNonNull(state.wanted().get("etcd"));
+        return wanted.isEmpty() ? Objects.requireNonNull(state.staged().get("etcd")) : wanted;
+    }
+
+    private static List<Step> write(DiscoveredMember member, String image) {
+        var manifest = member.manifest().orElseThrow();
+        List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
+        steps.add(
+                ConfigFileInstaller.put(
+                        manifest.path(),
+                        manifest.withImage(image),
+                        ConfigFileInstaller.found(member, manifest.path())));
+        return steps;
+    }
+
+    @Override
+    public Program installed(Program old, String sha256, String version) {
+        return new Program(sha256, sha256, VersionNumber.parse(version), old.kept());
+    }
+
+    @Override
+    public List<Step> putBack(BinaryState before, Program old) {
+        return write(before.member(), old.path());
+    }
+}

@@ -1,0 +1,102 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.LocalFileDigest;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The binaries of a release on the control machine, extracted once and cached by the archive's
+ * digest.
+ *
+ * @param programs the binaries by name: etcd, etcdctl and, since 3.5, etcdutl
+ */
+record LocalRelease(Map<String, FileContent.Local> programs) {
+    static final List<String> NAMES = List.of("etcd", "etcdctl", "etcdutl");
+
+    LocalRelease {
+        programs = Map.copyOf(programs);
+    }
+
+    /** Returns the binaries of an archive, extracting them unless they are cached. */
+    static LocalRelease of(FileContent.Local archive) throws Failure {
+        return of(archive, BinaryVersionCache.cacheDirectory());
+    }
+
+    static LocalRelease of(FileContent.Local archive, Path cache) throws Failure {
+        Path directory = cache.resolve(archive.sha256());
+        try {
+            if (!Files.isDirectory(directory)) {
+                unpack(archive, cache, directory);
+            }
+            Map<String, FileContent.Local> programs = new HashMap<>();
+            for (String name : NAMES) {
+                Path file = directory.resolve(name);
+                if (Files.isRegularFile(file)) {
+                    // The unpacked file may have been changed since.
+                    programs.put(
+                            name,
+                            new FileContent.Local(
+                                    file, LocalFileDigest.of(file), Files.size(file)));
+                }
+            }
+            return new LocalRelease(programs);
+        } catch (IOException e) {
+            throw unreadable(archive.file(), Optional.ofNullable(e.getMessage()).orElse(""))
+                    .cause(e);
+        }
+    }
+
+    /** Returns the path to which {@link #of} extracts a binary. */
+    static Path place(FileContent.Local archive, String name) {
+        return BinaryVersionCache.cacheDirectory().resolve(archive.sha256()).resolve(name);
+    }
+
+    private static void unpack(FileContent.Local archive, Path cache, Path directory)
+            throws IOException, Failure {
+        Files.createDirectories(cache);
+        Path temporary = Files.createTempDirectory(cache, "new-");
+        try {
+            Set<String> found =
+                    ReleaseTarReader.extract(archive.file(), Set.copyOf(NAMES), temporary);
+            if (!found.contains("etcd")) {
+                throw unreadable(archive.file(), "it contains no etcd binary");
+            }
+            Files.move(temporary, directory, StandardCopyOption.ATOMIC_MOVE);
+        } catch (FileAlreadyExistsException | DirectoryNotEmptyException _) {
+            // Another process extracted the same archive first.
+        } finally {
+            remove(temporary);
+        }
+    }
+
+    private static void remove(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+        Files.deleteIfExists(directory);
+    }
+
+    static Failure unreadable(Path archive, String why) {
+        return Failure.of(Failure.Kind.INVALID, archive + " is not an etcd release")
+                .why(why)
+                .help("use the official etcd-v….tar.gz");
+    }
+}

@@ -1,0 +1,21 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.text.Failure;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The releases used by this command, each extracted and hashed once. */
+public final class LocalReleaseCache {
+    private final Map<String, LocalRelease> byDigest = new HashMap<>();
+
+    /** Returns the binaries of an archive. Concurrent callers wait for the extraction. */
+    synchronized LocalRelease of(FileContent.Local archive) throws Failure {
+        LocalRelease release = byDigest.get(archive.sha256());
+        if (release == null) {
+            release = LocalRelease.of(archive);
+            byDigest.put(archive.sha256(), release);
+        }
+        return release;
+    }
+}

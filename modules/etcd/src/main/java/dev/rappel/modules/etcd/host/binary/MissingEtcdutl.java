@@ -1,0 +1,70 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Installs etcdutl beside etcd on a host that has none, as after etcd 3.4 or Debian's packages.
+ * From 3.6 on, no other tool restores a snapshot.
+ *
+ * @param path where it is installed
+ * @param etcd the path of etcd, whose owner and mode it gets
+ */
+record MissingEtcdutl(String path, String etcd, String version, String sha256) {
+    static final String NAME = "etcdutl";
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    /**
+     * Returns empty during and after a downgrade, whose rollback would leave an older etcdutl
+     * behind.
+     */
+    static Optional<MissingEtcdutl> of(BinaryState state, BinaryArguments args) {
+        DiscoveredMember member = state.member();
+        String path = member.property(DiscoveredMember.MISSING_ETCDUTL);
+        Program etcd = member.programs().get("etcd");
+        String sha256 = state.wanted().get(NAME);
+        if (args.stage()
+                || args.back()
+                || path.isEmpty()
+                || etcd == null
+                || sha256 == null
+                || member.programs().containsKey(NAME)) {
+            return Optional.empty();
+        }
+        MinorVersion target = MinorVersion.of(args.version());
+        Stream<VersionNumber> previous =
+                etcd.isOf(target) ? etcd.kept().stream() : etcd.version().stream();
+        return previous.map(MinorVersion::of).anyMatch(minor -> minor.compareTo(target) > 0)
+                ? Optional.empty()
+                : Optional.of(new MissingEtcdutl(path, etcd.path(), state.version(), sha256));
+    }
+
+    Act install() {
+        String staged = MemberScripts.STAGING_DIRECTORY + "/" + version + "/" + NAME;
+        return Act.quiet(
+                        Act.Kind.CREATE,
+                        path,
+                        version + ", needed to restore snapshots; mode, owner and group of " + etcd,
+                        MemberScripts.run("add-binary.sh", TIMEOUT, path, staged, etcd))
+                .detailing(Map.of("to", version));
+    }
+
+    Program installed() {
+        return new Program(path, sha256, VersionNumber.parse(version), List.of());
+    }
+
+    Step remove() {
+        return MemberScripts.run("remove-binary.sh", TIMEOUT, path, sha256);
+    }
+}

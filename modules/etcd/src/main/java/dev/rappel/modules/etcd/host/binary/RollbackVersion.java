@@ -1,0 +1,52 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
+import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Selects the etcd version that a rollback to another minor version starts on a host. */
+public final class RollbackVersion {
+    private RollbackVersion() {}
+
+    /**
+     * Returns the newest installed or backed-up version of that minor; or the release's, if there
+     * is none or the release supersedes it. Empty if unknown.
+     *
+     * @param release the version of the given release archive
+     */
+    public static Optional<VersionNumber> of(
+            DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
+        return isSuperseded(member, minor, release) ? release : kept(member, minor).or(() -> release);
+    }
+
+    /**
+     * Whether to use the release although the host has a binary of that minor version: that binary
+     * may crash on WAL entries written by 3.5, and the release does not.
+     */
+    static boolean isSuperseded(
+            DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
+        boolean runs =
+                member.process()
+                        .flatMap(RunningMember::version)
+                        .map(MinorVersion::of)
+                        .filter(minor::equals)
+                        .isPresent();
+        return !runs
+                && kept(member, minor).filter(UnreadableWalEntries::isAffected).isPresent()
+                && release.filter(v -> MinorVersion.of(v).equals(minor))
+                        .filter(v -> !UnreadableWalEntries.isAffected(v))
+                        .isPresent();
+    }
+
+    private static Optional<VersionNumber> kept(DiscoveredMember member, MinorVersion minor) {
+        return Optional.ofNullable(member.programs().get("etcd")).stream()
+                .flatMap(p -> Stream.concat(p.version().stream(), p.kept().stream()))
+                .filter(v -> MinorVersion.of(v).equals(minor))
+                .max(Comparator.naturalOrder());
+    }
+}

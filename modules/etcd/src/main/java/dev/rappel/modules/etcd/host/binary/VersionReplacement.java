@@ -1,0 +1,40 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Program;
+import java.util.List;
+
+/** A strategy for changing a member's etcd version: binaries or a container image. */
+interface VersionReplacement {
+    /** Returns the desired binaries for a host. */
+    BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure;
+
+    /**
+     * Returns an act that uploads the binaries and verifies that they run, without installing them.
+     */
+    Act stage(BinaryState state, ModuleCall<BinaryArguments> call);
+
+    /** Returns the steps that undo {@link #stage}. */
+    List<Step> unstage(Act staged);
+
+    /**
+     * Returns an act that replaces one installed binary.
+     *
+     * @param name a key of {@link DiscoveredMember#programs}
+     */
+    Act install(BinaryState state, String name);
+
+    /**
+     * Predicts the installed binary after {@link #install}.
+     *
+     * @param sha256 the new digest, from {@link BinaryState#wanted}
+     */
+    Program installed(Program old, String sha256, String version);
+
+    /** Returns the steps that restore a previously installed binary. */
+    List<Step> putBack(BinaryState before, Program old);
+}

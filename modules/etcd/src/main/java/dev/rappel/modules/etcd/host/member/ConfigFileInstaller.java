@@ -1,0 +1,167 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.config.ConfigTranslation;
+import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes and restores the configuration files of a member. */
+public final class ConfigFileInstaller {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String NEW_MODE = "644";
+    private static final String NEW_OWNER = "root:root";
+    private static final Pattern SECRET =
+            Pattern.compile("discovery-password|ETCD_DISCOVERY_PASSWORD|ETCDCTL_(PASSWORD|USER)");
+
+    private ConfigFileInstaller() {}
+
+    /**
+     * Describes the rewrites of one file. Rewrites that belong to no changed file are listed under
+     * the last one.
+     */
+    private static String describeRewrites(ConfigTranslation translation, FileChange file) {
+        Set<String> paths =
+                translation.files().stream().map(FileChange::path).collect(Collectors.toSet());
+        boolean last = translation.files().getLast().equals(file);
+        return translation.rewrites().stream()
+                .filter(r -> r.path().equals(file.path()) || (last && !paths.contains(r.path())))
+                .map(ConfigTranslation.Rewrite::toString)
+                .collect(Collectors.joining(";\n"));
+    }
+
+    /**
+     * Returns an act in which etcd validates the options before any file is changed.
+     *
+     * @param program the binary or staging directory, passed to {@code oracle.sh}
+     */
+    public static Act check(String version, String program, ConfigTranslation translation) {
+        return Act.quiet(
+                Act.Kind.CHECK,
+                "etcd " + version,
+                "accepts the new options",
+                MemberScripts.run(
+                        "oracle.sh",
+                        TIMEOUT,
+                        Stream.concat(Stream.of(program), translation.flags().stream())
+                                .toArray(String[]::new)));
+    }
+
+    /**
+     * Returns the act that writes a file.
+     *
+     * @param first steps to run before the write
+     */
+    public static Act write(
+            DiscoveredMember member,
+            ConfigTranslation translation,
+            FileChange file,
+            List<Step> first) {
+        Optional<FoundText> old = found(member, file.path());
+        List<Step> steps = new ArrayList<>();
+        if (old.isEmpty()) {
+            String directory = file.path().substring(0, file.path().lastIndexOf('/'));
+            steps.add(MemberScripts.run("folder.sh", TIMEOUT, directory));
+        }
+        steps.addAll(member.supervisor().beforeEdit(member));
+        steps.addAll(first);
+        steps.add(put(file.path(), file.after(), old));
+        steps.add(MemberScripts.run("settle.sh", TIMEOUT, file.path()));
+        return new Act(
+                old.isPresent() ? Act.Kind.CHANGE : Act.Kind.CREATE,
+                file.path(),
+                (old.isPresent() ? "" : "new, 0" + NEW_MODE + ", " + NEW_OWNER + ";\n")
+                        + describeRewrites(translation, file),
+                Optional.of(new Act.Difference(text(file.before()), text(file.after()))),
+                false,
+                steps);
+    }
+
+    /** Runs an act created by this class. */
+    public static Value.MapValue act(HostAccess host, Act act) throws Failure, InterruptedException {
+        String what =
+                act.kind() == Act.Kind.CHECK
+                        ? act.subject() + " rejects the new options"
+                        : act.subject() + " was not changed";
+        MemberScripts.all(host, what, act.steps());
+        return ModuleCall.nothing();
+    }
+
+    public static Optional<FoundText> found(DiscoveredMember member, String path) {
+        return member.texts().stream().filter(t -> t.path().equals(path)).findFirst();
+    }
+
+    public static Step put(String path, String text, Optional<FoundText> old) {
+        return new Step.Put(
+                new Upload(
+                        FileContent.Inline.of(text(text)),
+                        path,
+                        old.map(FoundText::mode).orElse(NEW_MODE),
+                        Optional.of(old.map(FoundText::owner).orElse(NEW_OWNER))));
+    }
+
+    /** Wraps a string as a value, marked secret if it contains a password. */
+    public static Value text(String text) {
+        Value open = new Value.Text(text);
+        return SECRET.matcher(text).find() ? new Value.Secret(open) : open;
+    }
+
+    public static DiscoveredMember promised(DiscoveredMember member, ConfigTranslation translation) {
+        List<FoundText> texts = new ArrayList<>(member.texts());
+        for (FileChange file : translation.files()) {
+            Optional<FoundText> old = found(member, file.path());
+            FoundText now =
+                    new FoundText(
+                            old.map(FoundText::role).orElse(DiscoveredMember.Role.UNIT),
+                            file.path(),
+                            file.after(),
+                            old.map(FoundText::mode).orElse(NEW_MODE),
+                            old.map(FoundText::owner).orElse(NEW_OWNER),
+                            member.clock());
+            if (old.isPresent()) {
+                texts.set(texts.indexOf(old.get()), now);
+            } else {
+                texts.add(now);
+            }
+        }
+        return member.withTexts(texts);
+    }
+
+    /** Returns the steps that restore the files changed by these acts. */
+    public static Undo undo(DiscoveredMember before, List<Act> acts) {
+        List<Step> steps = new ArrayList<>();
+        for (Act act : acts.reversed()) {
+            if (act.difference().isEmpty()) {
+                continue;
+            }
+            String path = act.subject();
+            Optional<FoundText> old = found(before, path);
+            if (old.isEmpty()) {
+                steps.add(MemberScripts.run("gone.sh", TIMEOUT, path));
+            } else {
+                steps.addAll(before.supervisor().beforeEdit(before));
+                steps.add(put(path, old.get().text(), old));
+                String changed = BigDecimal.valueOf(old.get().changed()).toPlainString();
+                steps.add(MemberScripts.run("since.sh", TIMEOUT, path, changed));
+                steps.add(MemberScripts.run("settle.sh", TIMEOUT, path));
+            }
+        }
+        return new Undo.Steps(steps);
+    }
+}

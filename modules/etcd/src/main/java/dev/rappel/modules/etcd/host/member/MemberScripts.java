@@ -1,0 +1,80 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
+import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.UnreadUnitFiles;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Creates steps from this package's scripts, and runs steps on a host. */
+public final class MemberScripts {
+    /** The staging directory, with one subdirectory per version. */
+    public static final String STAGING_DIRECTORY = "/var/lib/rappel/etcd";
+
+    private MemberScripts() {}
+
+    /** Returns a step that runs a script resource of this package. */
+    public static Step run(String resource, Duration deadline, String... parameters) {
+        return script(MemberDiscovery.text(resource), deadline, parameters);
+    }
+
+    /**
+     * Returns a step that starts or stops a member's unit.
+     *
+     * @param parameters the arguments of {@code start.sh}
+     */
+    public static Step start(Duration deadline, String... parameters) {
+        return script(
+                DependentUnits.SCRIPT + UnreadUnitFiles.SCRIPT + MemberDiscovery.text("start.sh"),
+                deadline,
+                parameters);
+    }
+
+    /** Returns a step that runs a script resource with the static pod helpers. */
+    public static Step pod(String resource, Duration deadline, String... parameters) {
+        return script(
+                EtcdProcessScript.SCRIPT
+                        + MemberDiscovery.text("pod.sh")
+                        + MemberDiscovery.text(resource),
+                deadline,
+                parameters);
+    }
+
+    private static Step script(String text, Duration deadline, String... parameters) {
+        List<Value> values = Stream.of(parameters).<Value>map(Value.Text::new).toList();
+        return new Step.Run(new Script(text, values, new LinkedHashMap<>(), deadline));
+    }
+
+    /**
+     * Runs steps in order.
+     *
+     * @param what the error message if a step fails
+     */
+    public static void all(HostAccess host, String what, List<Step> steps)
+            throws Failure, InterruptedException {
+        for (Step step : steps) {
+            var _ = one(host, what, step);
+        }
+    }
+
+    /** Runs a step and returns its standard output, which is empty unless it is a script. */
+    public static String one(HostAccess host, String what, Step step)
+            throws Failure, InterruptedException {
+        ScriptResult result = StepRunner.run(host, step);
+        if (!result.ok()) {
+            Failure failure = StepRunner.failure(what, result);
+            // etcd prints its error first, and its usage after that.
+            throw result.lines().stream().findFirst().map(failure::why).orElse(failure);
+        }
+        return result.out();
+    }
+}

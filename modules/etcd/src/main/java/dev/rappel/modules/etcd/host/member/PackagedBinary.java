@@ -1,0 +1,52 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.value.Value;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A binary owned by a package, which the next package upgrade would overwrite.
+ *
+ * @param path the binary
+ * @param name the package name
+ * @param held whether the package is on hold in dpkg
+ * @param manager {@code dpkg} or {@code rpm}
+ */
+public record PackagedBinary(String path, String name, boolean held, String manager) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** Returns a script that finds the packages that own a member's binaries. */
+    public static Script ask(DiscoveredMember member) {
+        Value[] paths =
+                member.programs().values().stream()
+                        .map(DiscoveredMember.Program::path)
+                        .sorted()
+                        .map(Value.Text::new)
+                        .toArray(Value[]::new);
+        return Script.of(MemberDiscovery.text("packages.sh"), TIMEOUT, paths)
+                .having(Script.Impact.NONE);
+    }
+
+    /** Parses the result of {@link #ask}. A failed query yields no packages. */
+    public static List<PackagedBinary> answer(ScriptResult reply) {
+        return reply.out()
+                .lines()
+                .map(line -> line.split(" ", 4))
+                .filter(part -> part.length == 4)
+                .map(part -> new PackagedBinary(part[3], part[2], part[1].equals("held"), part[0]))
+                .toList();
+    }
+
+    /** Returns a help line on how to prevent the package upgrade. */
+    public String help() {
+        return manager.equals("dpkg")
+                ? "keep the package from being upgraded: apt-mark hold "
+                        + name
+                        + "; or set etcd_allow_packaged: true"
+                : "keep the package from being upgraded: dnf versionlock add "
+                        + name
+                        + "; and set etcd_allow_packaged: true";
+    }
+}

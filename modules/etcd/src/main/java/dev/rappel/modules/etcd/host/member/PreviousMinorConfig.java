@@ -1,0 +1,125 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.modules.etcd.config.ParsedPodManifest;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.TranslatedFile;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Restores the configuration that a member had under a previous minor version. Translating down and
+ * up again loses options that the older version lacks, so the original files are restored instead,
+ * unless one has been edited since.
+ *
+ * @param files the files that still need restoring
+ */
+public record PreviousMinorConfig(List<TranslatedFile> files) {
+    public PreviousMinorConfig {
+        files = List.copyOf(files);
+    }
+
+    /**
+     * Returns empty if the configuration was never translated from {@code to} to {@code from}, or
+     * has been edited since. Backups from the opposite direction do not apply: one made going from
+     * 3.6 to 3.5 is not used going from 3.7 to 3.6.
+     *
+     * @param from the current minor version
+     * @param to the previous minor version
+     */
+    public static Optional<PreviousMinorConfig> of(
+            DiscoveredMember member, MinorVersion from, MinorVersion to) {
+        List<TranslatedFile> all = written(member, from, to);
+        List<TranslatedFile> files = new ArrayList<>();
+        for (TranslatedFile kept : all) {
+            TranslatedFile past = withCurrentImage(member, kept);
+            if (text(member, past.path()).equals(past.before())) {
+                continue;
+            }
+            if (!isAsWritten(member, kept)) {
+                return Optional.empty();
+            }
+            files.add(past);
+        }
+        // Records of early Rappel releases lack the target version, so unchanged files prove
+        // nothing.
+        return files.isEmpty() && all.stream().allMatch(p -> p.to().isEmpty())
+                ? Optional.empty()
+                : Optional.of(new PreviousMinorConfig(files));
+    }
+
+    /** Returns the files written by the translation from {@code to} to {@code from}. */
+    public static List<TranslatedFile> written(DiscoveredMember member, MinorVersion from, MinorVersion to) {
+        return of(member.past(), to).stream()
+                .filter(p -> p.to().filter(next -> !next.equals(from)).isEmpty())
+                .toList();
+    }
+
+    private static List<TranslatedFile> of(List<TranslatedFile> all, MinorVersion minor) {
+        return all.stream().filter(p -> p.minor().equals(minor.toString())).toList();
+    }
+
+    /** Whether a translation from this minor version was started and has not been rolled back. */
+    public static boolean isUnderWay(DiscoveredMember member, MinorVersion from) {
+        return of(member.past(), from).stream().anyMatch(p -> isAsWritten(member, p));
+    }
+
+    /** Keeps the current image in a restored static pod manifest, because other tasks manage it. */
+    private static TranslatedFile withCurrentImage(DiscoveredMember member, TranslatedFile past) {
+        Optional<String> image = manifest(member, past).flatMap(ParsedPodManifest::imageName);
+        return image.isEmpty()
+                ? past
+                : new TranslatedFile(
+                        past.minor(),
+                        past.to(),
+                        past.path(),
+                        past.sha256(),
+                        past.before()
+                                .map(text ->
+                                        ParsedPodManifest.of(past.path(), text)
+                                                .withImage(image.get())));
+    }
+
+    private static Optional<ParsedPodManifest> manifest(DiscoveredMember member, TranslatedFile past) {
+        return member.manifest().filter(manifest -> manifest.path().equals(past.path()));
+    }
+
+    private static boolean isAsWritten(DiscoveredMember member, TranslatedFile past) {
+        Optional<String> originalImage =
+                past.before()
+                        .filter(_ -> manifest(member, past).isPresent())
+                        .flatMap(text -> ParsedPodManifest.of(past.path(), text).imageName());
+        Optional<String> now =
+                originalImage.isPresent()
+                        ? manifest(member, past).map(m -> m.withImage(originalImage.get()))
+                        : text(member, past.path());
+        return now.map(text -> Sha256.of(text.getBytes(StandardCharsets.UTF_8)))
+                .filter(past.sha256()::equals)
+                .isPresent();
+    }
+
+    private static Optional<String> text(DiscoveredMember member, String path) {
+        return member.texts().stream()
+                .filter(t -> t.path().equals(path))
+                .map(FoundText::text)
+                .findFirst();
+    }
+
+    /** Returns the member as it will be once the files are restored. */
+    public DiscoveredMember restored(DiscoveredMember member) {
+        List<FoundText> texts = new ArrayList<>();
+        for (FoundText text : member.texts()) {
+            Optional<TranslatedFile> past =
+                    files.stream().filter(p -> p.path().equals(text.path())).findFirst();
+            if (past.isEmpty()) {
+                texts.add(text);
+            } else {
+                past.get().before().ifPresent(t -> texts.add(text.with(t, member.clock())));
+            }
+        }
+        return member.withTexts(texts);
+    }
+}

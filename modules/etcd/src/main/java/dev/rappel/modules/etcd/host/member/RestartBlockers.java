@@ -1,0 +1,294 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.config.FileValueCheck;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
+import dev.rappel.modules.etcd.rpc.DowngradeStatus;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds reasons why a member would fail to start, or lose its data or identity, after a restart.
+ */
+public final class RestartBlockers {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /**
+     * The minimum free space. 3.7.1 starts with half of this, and fails with "no space left on
+     * device" with none.
+     */
+    private static final long MIN_FREE_BYTES = 1 << 20;
+
+    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
+    private static final MinorVersion NEEDS_MAPPING = new MinorVersion(3, 6);
+
+    private RestartBlockers() {}
+
+    /**
+     * Returns the blockers in the configuration. Performs no I/O.
+     *
+     * @param config the configuration on disk
+     */
+    static Stream<HostProblem> blockers(DiscoveredMember member, MemberConfig config) {
+        return Stream.concat(
+                Stream.of(
+                                newCluster(config),
+                                changedDataDirectory(member, config),
+                                emptyMapping(member, config),
+                                wrongValue(member, config))
+                        .flatMap(Optional::stream),
+                OptionConflicts.of(config));
+    }
+
+    /**
+     * Returns the first blocker for a start with the binary and configuration on disk. Performs no
+     * I/O.
+     */
+    public static Optional<HostProblem> blocker(DiscoveredMember member) {
+        return skippedMinor(member)
+                .or(() -> missingCompatibilityFlag(member))
+                .or(() -> ofConfig(member))
+                .or(() -> diskFull(member));
+    }
+
+    /** Returns the first blocker in the configuration alone. */
+    public static Optional<HostProblem> ofConfig(DiscoveredMember member) {
+        return minor(member).flatMap(m -> blockers(member, member.config(m)).findFirst());
+    }
+
+    /** Runs the installed binary to check that it accepts the configured options. */
+    public static Optional<HostProblem> refusal(HostAccess host, DiscoveredMember member)
+            throws Failure, InterruptedException {
+        DiscoveredMember.Program etcd = member.programs().get("etcd");
+        Optional<MinorVersion> minor = minor(member);
+        if (etcd == null || minor.isEmpty()) {
+            return Optional.empty();
+        }
+        MemberConfig config = member.config(minor.get());
+        return rejection(
+                        host,
+                        etcd.path(),
+                        ConfigTranslator.translate(config, minor.get(), minor.get()).flags())
+                .map(why ->
+                        new HostProblem(
+                                etcd.path() + " rejects its options: " + why,
+                                "fix the options; see systemctl cat " + member.unit()));
+    }
+
+    /**
+     * Returns the error with which an etcd binary rejects these flags; empty if it accepts them.
+     */
+    public static Optional<String> rejection(HostAccess host, String binary, List<String> flags)
+            throws Failure, InterruptedException {
+        Value[] arguments = ScriptFactory.values(Stream.concat(Stream.of(binary), flags.stream()));
+        ScriptResult reply =
+                host.run(
+                        Script.of(MemberDiscovery.text("oracle.sh"), TIMEOUT, arguments)
+                                .having(Script.Impact.NONE));
+        return reply.ok() ? Optional.empty() : reply.lines().stream().findFirst();
+    }
+
+    /**
+     * Checks for a downgrade enabled on a 3.5 cluster, which 3.5 does not report. A 3.5 member
+     * stopped in that state cannot start again, even after the downgrade is cancelled.
+     */
+    public static Optional<HostProblem> pending(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        Optional<MinorVersion> now =
+                member.process().flatMap(RunningMember::version).map(MinorVersion::of);
+        boolean affected = now.equals(Optional.of(OLDEST.next())) && now.equals(minor(member));
+        return affected
+                        && PendingDowngradeProbe.pending(
+                                        host, connections, ClusterQuery.at(host, connections))
+                                == DowngradeStatus.ON
+                ? Optional.of(
+                        new HostProblem(
+                                "a downgrade is enabled on the cluster, which prevents etcd 3.5 from starting",
+                                PendingDowngradeProbe.CANCEL_HELP))
+                : Optional.empty();
+    }
+
+    /**
+     * Checks whether the installed binary would crash on the member's WAL. Skipped if the same
+     * minor version is running, since it has already replayed that WAL.
+     */
+    public static Optional<HostProblem> unreadableLog(HostAccess host, DiscoveredMember member)
+            throws Failure, InterruptedException {
+        Optional<VersionNumber> next = member.installed();
+        boolean minorChanges =
+                member.process()
+                        .flatMap(RunningMember::version)
+                        .filter(now ->
+                                !next.map(MinorVersion::of)
+                                        .equals(Optional.of(MinorVersion.of(now))))
+                        .isPresent();
+        return minorChanges
+                        && next.isPresent()
+                        && UnreadableWalEntries.wouldCrash(host, member, next.get())
+                ? Optional.of(
+                        new HostProblem(
+                                next.get().written()
+                                        + " is installed, which crashes on WAL entries written by 3.5 members",
+                                "install 3.7.4 or later; or run "
+                                        + MinorVersion.of(next.get()).rollbackPlaybook()
+                                        + ", which gets past those entries and restarts the members"))
+                : Optional.empty();
+    }
+
+    /** Returns the installed minor version; empty if it is unknown or unsupported. */
+    public static Optional<MinorVersion> minor(DiscoveredMember member) {
+        return member.installed().map(MinorVersion::of).filter(m -> ConfigTranslator.supports(m, m));
+    }
+
+    /** Checks for a full disk: etcd preallocates a WAL file at startup, and exits if it cannot. */
+    private static Optional<HostProblem> diskFull(DiscoveredMember member) {
+        return minor(member)
+                .flatMap(m -> member.dataDirectory(member.config(m)))
+                .filter(d -> d.freeBytes() < MIN_FREE_BYTES)
+                .map(d ->
+                        new HostProblem(
+                                "the disk of the data directory "
+                                        + d.path()
+                                        + " is full: the member would not start again",
+                                "free some disk space first"));
+    }
+
+    /**
+     * Checks for force-new-cluster left over from a disaster recovery. etcd applies it at every
+     * start.
+     */
+    private static Optional<HostProblem> newCluster(MemberConfig config) {
+        return config.setting("force-new-cluster")
+                .filter(s -> !s.value().matches("(?i)(0|f|false|n|no|off)?"))
+                .map(s ->
+                        new HostProblem(
+                                s.written()
+                                        + " ("
+                                        + s.location().at()
+                                        + "): with this option the member removes all others"
+                                        + " from the cluster when it starts",
+                                "remove it; where only the running process still has it, restart"
+                                        + " that member by hand"));
+    }
+
+    private static Optional<HostProblem> wrongValue(DiscoveredMember member, MemberConfig config) {
+        return minor(member)
+                .flatMap(m -> FileValueCheck.firstError(config, m))
+                .map(why ->
+                        new HostProblem(
+                                why + "; etcd would exit at startup",
+                                "fix the option, then run again"));
+    }
+
+    /**
+     * Checks for an empty mapping, on which etcd 3.6 and later exit with "invalid
+     * peer-transport-security" (server/embed/config.go, configFromFile).
+     */
+    private static Optional<HostProblem> emptyMapping(
+            DiscoveredMember member, MemberConfig config) {
+        return minor(member)
+                .filter(m -> m.compareTo(NEEDS_MAPPING) >= 0)
+                .flatMap(_ -> config.setting("peer-transport-security"))
+                .map(s ->
+                        new HostProblem(
+                                s.location().at() + " is empty, which etcd rejects at startup",
+                                "remove it, or add its keys"));
+    }
+
+    /**
+     * Checks for a changed data directory. A member bootstraps again in an empty one, and a
+     * single-member cluster then loses all its data.
+     */
+    private static Optional<HostProblem> changedDataDirectory(
+            DiscoveredMember member, MemberConfig config) {
+        Optional<DataDirectory> open = member.data().stream().filter(DataDirectory::isOpen).findFirst();
+        Optional<String> next =
+                member.process()
+                        .filter(_ -> config.parseError().isEmpty())
+                        .map(p -> p.dataDir(config::value))
+                        .filter(RestartBlockers::isLiteral);
+        return open.isEmpty()
+                        || next.isEmpty()
+                        || member.dataDirectory(next.get()).filter(DataDirectory::isOpen).isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        new HostProblem(
+                                "the member's data is in "
+                                        + open.get().path()
+                                        + ", but it would restart without it, in "
+                                        + next.get(),
+                                "set its data-dir to "
+                                        + open.get().path()
+                                        + "; to move the data, stop the member first"));
+    }
+
+    /** Whether a value is free of variables and specifiers, which only systemd can expand. */
+    public static boolean isLiteral(String path) {
+        return !path.matches(".*[$%].*");
+    }
+
+    /**
+     * Checks for next-cluster-version-compatible, which etcd 3.4 (3.4.32 and later) needs to start
+     * on 3.5 data.
+     */
+    private static Optional<HostProblem> missingCompatibilityFlag(DiscoveredMember member) {
+        Optional<MinorVersion> now =
+                member.process().flatMap(RunningMember::version).map(MinorVersion::of);
+        Optional<VersionNumber> next =
+                member.installed().filter(v -> MinorVersion.of(v).equals(OLDEST));
+        if (next.isEmpty() || !now.equals(Optional.of(OLDEST.next()))) {
+            return Optional.empty();
+        }
+        boolean compatible =
+                member.config(OLDEST)
+                        .value("next-cluster-version-compatible")
+                        .filter(ProcessOptionsReader::isOn)
+                        .isPresent();
+        return compatible
+                ? Optional.empty()
+                : Optional.of(
+                        new HostProblem(
+                                "etcd 3.5 is running, but "
+                                        + next.get().written()
+                                        + " is installed, which cannot start on 3.5 data without next-cluster-version-compatible",
+                                "to downgrade, run etcd-downgrade-3.5-to-3.4.yml; to stay at 3.5, reinstall 3.5: "
+                                        + OLDEST.next().rollbackPlaybook()));
+    }
+
+    /** Checks that the installed version is at most one minor version away from the running one. */
+    private static Optional<HostProblem> skippedMinor(DiscoveredMember member) {
+        Optional<MinorVersion> now =
+                member.process().flatMap(RunningMember::version).map(MinorVersion::of);
+        Optional<MinorVersion> next = member.installed().map(MinorVersion::of);
+        return now.isEmpty() || next.isEmpty() || next.equals(now) || next.get().isNextTo(now.get())
+                ? Optional.empty()
+                : Optional.of(
+                        new HostProblem(
+                                "etcd "
+                                        + now.get()
+                                        + " is running, but "
+                                        + next.get()
+                                        + " is installed, which cannot start on data written by "
+                                        + now.get(),
+                                "install "
+                                        + now.get()
+                                        + " again, and change one minor version at a time"));
+    }
+}

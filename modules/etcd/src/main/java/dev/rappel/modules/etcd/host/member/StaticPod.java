@@ -1,0 +1,93 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A kubeadm-style static pod. The kubelet restarts etcd as soon as its manifest changes, so all
+ * edits go to a draft, which replaces the manifest once the member may be restarted.
+ */
+public final class StaticPod implements Supervisor {
+    private static final Duration MARGIN = Duration.ofSeconds(60);
+
+    @Override
+    public Optional<HostProblem> refusal(DiscoveredMember member) {
+        if (!member.property("Kubelet").equals("active")) {
+            return Optional.of(
+                    new HostProblem(
+                            "kubelet is not running, so it cannot start the member from "
+                                    + member.property("Manifest"),
+                            "start it: systemctl start kubelet"));
+        }
+        if (!member.property("Owner").isEmpty()) {
+            OtherEtcdInstances other =
+                    OtherEtcdInstances.parse("managed " + member.property("Owner"));
+            return Optional.of(new HostProblem(other.why("etcd", false), other.help()));
+        }
+        String otherManifests = member.property("Rivals");
+        return otherManifests.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new HostProblem(
+                                "the kubelet has several etcd manifests: "
+                                        + member.property("Manifest")
+                                        + " and "
+                                        + otherManifests.replace(" ", " and "),
+                                "move all but one out of that directory"));
+    }
+
+    /**
+     * Whether the host's API server is running; empty if it has none. A kubeadm API server uses
+     * only the local member, and fails while that is down.
+     */
+    static Optional<Boolean> hasApiServer(DiscoveredMember member) {
+        return Optional.of(member.property("ApiServer"))
+                .filter(state -> state.equals("runs") || state.equals("down"))
+                .map("runs"::equals);
+    }
+
+    @Override
+    public Disruption.Target target(DiscoveredMember member) {
+        return new Disruption.Container("etcd");
+    }
+
+    @Override
+    public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
+        return MemberScripts.pod(
+                "pod-start.sh",
+                timeouts.together().plus(MARGIN),
+                member.unit(),
+                Long.toString(Math.max(1, timeouts.start().toSeconds())));
+    }
+
+    @Override
+    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts) {
+        return Optional.empty();
+    }
+
+    /** Needs no stop step: the kubelet stops the pod when the previous manifest is restored. */
+    @Override
+    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
+        return new Undo.Steps(List.of(), List.of(start(member, timeouts)));
+    }
+
+    @Override
+    public Step watch(String name) {
+        return MemberScripts.pod("pod-served.sh", MARGIN);
+    }
+
+    @Override
+    public String log(String name) {
+        return "crictl logs $(crictl ps -a -q --name etcd | head -n 1)";
+    }
+
+    @Override
+    public List<Step> beforeEdit(DiscoveredMember member) {
+        return List.of(MemberScripts.pod("draft.sh", MARGIN, member.property("Manifest")));
+    }
+}

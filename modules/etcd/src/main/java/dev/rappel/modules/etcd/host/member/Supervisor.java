@@ -1,0 +1,49 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The process manager of a member: systemd or the kubelet. Modules change a member only through
+ * this interface, so they need not know which one it is.
+ */
+public sealed interface Supervisor permits SystemdUnit, StaticPod {
+    /** Returns why this supervisor cannot manage the member now. */
+    Optional<HostProblem> refusal(DiscoveredMember member);
+
+    /** Returns the unit or container that stopping the member disrupts. */
+    Disruption.Target target(DiscoveredMember member);
+
+    /**
+     * Returns a step that starts or restarts the member with the files on disk, and waits for it to
+     * start.
+     */
+    Step start(DiscoveredMember member, MemberTimeouts timeouts);
+
+    /**
+     * Stops the member and waits until it has exited; empty if this supervisor cannot keep it
+     * stopped.
+     */
+    Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts);
+
+    /**
+     * Returns the rollback steps that restart the member once its binary and files are restored.
+     */
+    Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts);
+
+    /**
+     * Returns a step that fails with the member's last log lines if it has exited.
+     *
+     * @param name the member's {@link DiscoveredMember#unit}
+     */
+    Step watch(String name);
+
+    /** Returns the command that shows the member's log. */
+    String log(String name);
+
+    /** Returns the steps to run before the configuration is edited. */
+    List<Step> beforeEdit(DiscoveredMember member);
+}

@@ -1,0 +1,88 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A systemd unit that starts etcd, directly or through a wrapper script. */
+public final class SystemdUnit implements Supervisor {
+    /** Extra time for systemd itself, on top of the member's timeouts. */
+    private static final Duration MARGIN = Duration.ofSeconds(60);
+
+    @Override
+    public Optional<HostProblem> refusal(DiscoveredMember member) {
+        if (!member.isUnit()) {
+            return Optional.of(VersionChangeCheck.noUnit(member));
+        }
+        if (member.property("UnitFileState").equals("masked")) {
+            return Optional.of(
+                    new HostProblem(
+                            member.unit() + " is masked",
+                            "run `systemctl unmask " + member.unit() + "`"));
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Disruption.Target target(DiscoveredMember member) {
+        return new Disruption.Unit(member.unit());
+    }
+
+    @Override
+    public Step start(DiscoveredMember member, MemberTimeouts timeouts) {
+        return control(member, timeouts, member.process().isPresent() ? "restart" : "start");
+    }
+
+    @Override
+    public Optional<Step> stop(DiscoveredMember member, MemberTimeouts timeouts) {
+        return Optional.of(control(member, timeouts, "stop"));
+    }
+
+    @Override
+    public Undo.Steps undoStart(DiscoveredMember member, MemberTimeouts timeouts) {
+        // A member that was stopped before stays stopped.
+        return new Undo.Steps(
+                List.of(control(member, timeouts, "stop")),
+                member.process().isPresent()
+                        ? List.of(control(member, timeouts, "back"))
+                        : List.of());
+    }
+
+    private static Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+        return MemberScripts.start(
+                timeouts.together().plus(MARGIN),
+                member.unit(),
+                seconds(timeouts.start()),
+                action,
+                member.installed().map(VersionNumber::written).orElse(""),
+                seconds(timeouts.stop()),
+                member.process()
+                        .flatMap(RollbackCompatibilityCheck::reads)
+                        .map(MinorVersion::toString)
+                        .orElse(""));
+    }
+
+    private static String seconds(Duration time) {
+        return Long.toString(Math.max(1, time.toSeconds()));
+    }
+
+    @Override
+    public Step watch(String name) {
+        return MemberScripts.run("served.sh", MARGIN, name);
+    }
+
+    @Override
+    public String log(String name) {
+        return "journalctl -u " + name;
+    }
+
+    @Override
+    public List<Step> beforeEdit(DiscoveredMember member) {
+        return List.of();
+    }
+}

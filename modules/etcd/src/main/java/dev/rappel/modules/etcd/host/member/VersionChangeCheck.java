@@ -1,0 +1,206 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
+import dev.rappel.modules.etcd.config.ConfigTranslation;
+import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Preflight checks on one host for a change of the etcd version. */
+public final class VersionChangeCheck {
+    /** The space needed for the three binaries and their backups. */
+    private static final long BINARY_BYTES = 250L << 20;
+
+    private VersionChangeCheck() {}
+
+    /**
+     * Returns all problems found.
+     *
+     * @param from the minor version that the configuration is written for
+     * @param to the target minor version; equals {@code from} for a patch update
+     * @param freeSpaceFactor the free space required in the data directory, as a multiple of the
+     *     database size
+     */
+    public static List<HostProblem> of(
+            DiscoveredMember member, MinorVersion from, MinorVersion to, double freeSpaceFactor) {
+        List<HostProblem> found = new ArrayList<>();
+        Optional<HostProblem> unusable = member.supervisor().refusal(member);
+        if (unusable.isPresent()) {
+            return List.of(unusable.get());
+        }
+        if (!member.isRoot()) {
+            found.add(
+                    new HostProblem(
+                            "only root can read the member's state",
+                            "add `become: true` to the play"));
+        }
+        if (!ConfigTranslator.supports(from, to)) {
+            found.add(
+                    new HostProblem(
+                            "cannot change directly from etcd " + from + " to " + to,
+                            "change one minor version at a time, between 3.4 and 3.7"));
+            return found;
+        }
+        if (!member.programs().containsKey("etcd")) {
+            found.add(noProgram(member));
+        }
+        readOnlyDirectory(member).ifPresent(found::add);
+        noexecDirectory(member).ifPresent(found::add);
+        MemberConfig config = member.config(from);
+        ConfigTranslator.translate(config, from, to).refusals().forEach(r -> found.add(problem(r)));
+        RestartBlockers.blockers(member, config).forEach(found::add);
+        checkDataSpace(member, config, freeSpaceFactor, found);
+        if (from.equals(to)
+                || !isReady(
+                        member,
+                        to)) { // in a patch update the target release is unknown here, so assume an
+            // upload
+            checkBinarySpace(member, found);
+        }
+        return found;
+    }
+
+    /**
+     * Returns the options that a step after the first one would refuse, by translating the
+     * configuration from minor to minor. It stops where the configuration cannot be predicted.
+     */
+    public static List<HostProblem> ofLaterSteps(
+            DiscoveredMember member, MinorVersion first, MinorVersion target) {
+        DiscoveredMember predicted = member;
+        for (MinorVersion from = first; !from.equals(target); from = from.towards(target)) {
+            MinorVersion to = from.towards(target);
+            if (!ConfigTranslator.supports(from, to) || member.isKeptFor(to, from)) {
+                break;
+            }
+            MemberConfig config = predicted.config(from);
+            if (config.parseError().isPresent()) {
+                break;
+            }
+            ConfigTranslation translation = ConfigTranslator.translate(config, from, to);
+            if (!translation.refusals().isEmpty()) {
+                return from.equals(first)
+                        ? List.of()
+                        : translation.refusals().stream().map(VersionChangeCheck::problem).toList();
+            }
+            // The options of the current process no longer apply after the first restart.
+            predicted = ConfigFileInstaller.promised(predicted, translation).stopped();
+        }
+        return List.of();
+    }
+
+    private static HostProblem problem(ConfigTranslation.Refusal refusal) {
+        return new HostProblem(
+                refusal.setting() + " (" + refusal.where() + "): " + refusal.why(), refusal.help());
+    }
+
+    /** Reports that the unit does not exist, and how etcd runs on the host instead. */
+    public static HostProblem noUnit(DiscoveredMember member) {
+        OtherEtcdInstances other = member.elsewhere();
+        return new HostProblem(other.why(member.unit(), false), other.help());
+    }
+
+    /** Reports that the unit starts no etcd binary that could be replaced. */
+    public static HostProblem noProgram(DiscoveredMember member) {
+        OtherEtcdInstances other = member.elsewhere();
+        return member.property(DiscoveredMember.ELSEWHERE).isEmpty()
+                ? new HostProblem(
+                        member.unit() + " does not start an etcd binary installed on this host",
+                        "point ExecStart at the etcd binary; containers, images and scripts named etcd are not supported")
+                : new HostProblem(other.why(member.unit(), true), other.help());
+    }
+
+    /** Reports an install directory that is not writable. */
+    public static Optional<HostProblem> readOnlyDirectory(DiscoveredMember member) {
+        return member.readOnlyDirectory()
+                .map(directory ->
+                        new HostProblem(
+                                "cannot write to " + directory + ", where etcd is installed",
+                                "make it writable: its file system is read-only, or its attributes"
+                                        + " forbid it"));
+    }
+
+    /** Reports a staging directory that is mounted noexec. */
+    public static Optional<HostProblem> noexecDirectory(DiscoveredMember member) {
+        return member.noexecDirectory()
+                .map(directory ->
+                        new HostProblem(
+                                "cannot run binaries from "
+                                        + directory
+                                        + ", where new ones are staged: its file system is mounted with noexec",
+                                "remount it with exec, or mount a file system with exec at "
+                                        + MemberScripts.STAGING_DIRECTORY));
+    }
+
+    /**
+     * Reports that the member backs the last running API server. Empty if another one is running,
+     * or if no other host has one.
+     */
+    public static Optional<HostProblem> lastApiServer(
+            DiscoveredMember member, List<DiscoveredMember> others) {
+        boolean runs = StaticPod.hasApiServer(member).orElse(false);
+        List<Boolean> rest =
+                others.stream().flatMap(other -> StaticPod.hasApiServer(other).stream()).toList();
+        return runs && !rest.isEmpty() && !rest.contains(true)
+                ? Optional.of(
+                        new HostProblem(
+                                "its API server is the only one running, and would fail while the member is down",
+                                "start the API servers on the other control-plane nodes first"))
+                : Optional.empty();
+    }
+
+    private static void checkDataSpace(
+            DiscoveredMember member,
+            MemberConfig config,
+            double freeSpaceFactor,
+            List<HostProblem> found) {
+        Optional<DiscoveredMember.DataDirectory> data = member.dataDirectory(config);
+        if (data.isEmpty() && config.parseError().isEmpty()) {
+            found.add(
+                    new HostProblem(
+                            "its data directory "
+                                    + config.value("data-dir").orElse("(not configured)")
+                                    + " was not found",
+                            "start the member once, or correct its data-dir"));
+        }
+        data.filter(d -> d.freeBytes() < d.dbBytes() * freeSpaceFactor)
+                .ifPresent(d ->
+                        found.add(
+                                new HostProblem(
+                                        "only %s free at %s, where the database takes %s"
+                                                .formatted(
+                                                        mib(d.freeBytes()),
+                                                        d.path(),
+                                                        mib(d.dbBytes())),
+                                        "free %s times the size of the database, or set etcd_free_space"
+                                                .formatted(freeSpaceFactor))));
+    }
+
+    /** Whether the binaries of this minor version are already staged or installed. */
+    private static boolean isReady(DiscoveredMember member, MinorVersion minor) {
+        return member.installed().map(MinorVersion::of).filter(minor::equals).isPresent()
+                || member.staged().entrySet().stream()
+                        .filter(staged -> staged.getValue().containsKey("etcd"))
+                        .anyMatch(staged ->
+                                MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));
+    }
+
+    private static void checkBinarySpace(DiscoveredMember member, List<HostProblem> found) {
+        member.room()
+                .forEach((directory, bytes) -> {
+                    if (bytes < BINARY_BYTES) {
+                        found.add(
+                                new HostProblem(
+                                        "only %s free at %s, where binaries are staged or installed"
+                                                .formatted(mib(bytes), directory),
+                                        "free " + mib(BINARY_BYTES)));
+                    }
+                });
+    }
+
+    private static String mib(long bytes) {
+        return (bytes >> 20) + " MiB";
+    }
+}

@@ -1,0 +1,14 @@
+package dev.rappel.modules.etcd.host.member;
+
+/**
+ * A symlink in a binary's path that selects its version, such as {@code current → v3.7.1}.
+ *
+ * @param path the path of the symlink
+ * @param target its literal target, which contains the version
+ */
+public record VersionLink(String path, String target) {
+    /** Returns this link retargeted to another version. */
+    public VersionLink retargeted(String before, String after) {
+        return new VersionLink(path, target.replace(before, after));
+    }
+}

@@ -1,0 +1,300 @@
+package dev.rappel.modules.etcd.host.options;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.etcd.config.ConfigTranslation;
+import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
+import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.host.binary.BinaryModule;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.PreviousMinorConfig;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.systemd.PlannedUnitState;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import net.schmizz.sshj.common.Message;
+
+/** Translates a member's configuration for an adjacent minor version. */
+public final class ConfigTranslationModule
+        implements Module<ConfigTranslationArguments, DiscoveredMember> {
+    public static final ModuleSpec<ConfigTranslationArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.config",
+                            ConfigTranslationArguments.class,
+                            """
+                            Translates the member's configuration for another minor version: unit, drop-ins, \
+                            EnvironmentFile and configuration file. Renames options, removes those that the \
+                            target version does not support, and sets changed defaults explicitly. Refuses \
+                            if dropping an option would be harmful. If the new binary is staged on the host, \
+                            it validates the result.\
+                            """,
+                            """
+                            - name: Translate the configuration for 3.6
+                              etcd.config:
+                                from: 3.7
+                                to: 3.6.14
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "config_file",
+                                    ValueType.Simple.TEXT,
+                                    "The member's configuration file; empty if it uses none."));
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String NOTES = MemberScripts.STAGING_DIRECTORY + "/config/";
+    private final MemberDiscovery discovery;
+
+    public ConfigTranslationModule(BinaryVersionCache digests) {
+        this.discovery = new MemberDiscovery(digests);
+    }
+
+    @Override
+    public ModuleSpec<ConfigTranslationArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<DiscoveredMember> observe(
+            ModuleCall<ConfigTranslationArguments> call) {
+        String unit = call.args().unit();
+        return new ObservationMethod.Scripted<>(
+                discovery.ask(unit), reply -> discovery.answer(unit, reply));
+    }
+
+    /** The options of a running member are partly read from its process. */
+    @Override
+    public DiscoveredMember predict(
+            DiscoveredMember observed,
+            ModuleCall<ConfigTranslationArguments> call,
+            List<Act> earlier) {
+        return PlannedUnitState.runsAfter(earlier, observed.unit()).orElse(true)
+                ? observed
+                : observed.stopped();
+    }
+
+    @Override
+    public Change<DiscoveredMember> diff(
+            DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        if (refusal.isPresent()) {
+            return refusal.get().blocked();
+        }
+        MinorVersion to = MinorVersion.of(call.args().to());
+        Optional<MinorVersion> from =
+                call.args().from().or(member::installed).map(MinorVersion::of);
+        if (from.isEmpty()) {
+            return new Change.Blocked<>(
+                    "cannot determine which etcd version the configuration is written for",
+                    "specify it, such as `from: 3.7`");
+        }
+        if (!ConfigTranslator.supports(from.get(), to)) {
+            return new Change.Blocked<>(
+                    "cannot translate the configuration from etcd " + from.get() + " to " + to,
+                    "change one minor version at a time, between 3.4 and 3.7");
+        }
+        Optional<PreviousMinorConfig> before = PreviousMinorConfig.of(member, from.get(), to);
+        if (before.isPresent()) {
+            return restored(member, before.get(), from.get(), to);
+        }
+        if (!call.args().translate()) {
+            return new Change.None<>();
+        }
+        ConfigTranslation translation =
+                ConfigTranslator.translate(member.config(from.get()), from.get(), to);
+        if (!translation.refusals().isEmpty()) {
+            return new Change.Blocked<>(
+                    translation.refusals().stream()
+                            .map(r -> r.setting() + " (" + r.where() + "): " + r.why())
+                            .collect(Collectors.joining("; ")),
+                    translation.refusals().getFirst().help());
+        }
+        if (translation.files().isEmpty()) {
+            return new Change.None<>();
+        }
+        List<Act> acts = new ArrayList<>();
+        String version = BinaryModule.plain(call.args().to());
+        acts.add(
+                ConfigFileInstaller.check(
+                        call.args().to().toString(),
+                        MemberScripts.STAGING_DIRECTORY + "/" + version,
+                        translation));
+        boolean begun = PreviousMinorConfig.isUnderWay(member, from.get());
+        for (FileChange file : translation.files()) {
+            acts.add(
+                    ConfigFileInstaller.write(
+                            member,
+                            translation,
+                            file,
+                            backupSteps(member, file, from.get(), to, begun)));
+            begun = true;
+        }
+        return new Change.Some<>(acts, ConfigFileInstaller.promised(member, translation), Set.of());
+    }
+
+    private static Change<DiscoveredMember> restored(
+            DiscoveredMember member,
+            PreviousMinorConfig before,
+            MinorVersion from,
+            MinorVersion to) {
+        List<Act> acts = new ArrayList<>();
+        for (DiscoveredMember.TranslatedFile past : before.files()) {
+            Optional<FoundText> now = ConfigFileInstaller.found(member, past.path());
+            String text = now.map(FoundText::text).orElse("");
+            boolean existedBefore = past.before().isPresent();
+            acts.add(
+                    new Act(
+                            existedBefore ? Act.Kind.CHANGE : Act.Kind.REMOVE,
+                            past.path(),
+                            (existedBefore
+                                            ? "restored as it was for etcd "
+                                            : "did not exist with etcd ")
+                                    + to,
+                            Optional.of(
+                                    new Act.Difference(
+                                            ConfigFileInstaller.text(text),
+                                            ConfigFileInstaller.text(past.before().orElse("")))),
+                            false,
+                            existedBefore
+                                    ? putBack(member, past, past.before().get(), from)
+                                    : List.of(MemberScripts.run("gone.sh", TIMEOUT, past.path()))));
+        }
+        return acts.isEmpty()
+                ? new Change.None<>()
+                : new Change.Some<>(acts, before.restored(member), Set.of());
+    }
+
+    private static List<Step> putBack(
+            DiscoveredMember member, DiscoveredMember.TranslatedFile past, String text, MinorVersion from) {
+        List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
+        steps.add(backUp(past.path(), from));
+        steps.add(
+                ConfigFileInstaller.put(
+                        past.path(), text, ConfigFileInstaller.found(member, past.path())));
+        steps.add(MemberScripts.run("settle.sh", TIMEOUT, past.path()));
+        return steps;
+    }
+
+    /** Returns the steps that back up a file and record its translation, for a rollback. */
+    private static List<Step> backupSteps(
+            DiscoveredMember member,
+            FileChange file,
+            MinorVersion from,
+            MinorVersion to,
+            boolean begun) {
+        String notes = NOTES + member.unit() + "." + from;
+        String sum = Sha256.of(file.after().getBytes(StandardCharsets.UTF_8));
+        Step note =
+                MemberScripts.run(
+                        "note.sh",
+                        TIMEOUT,
+                        notes,
+                        begun ? "more" : "new",
+                        sum,
+                        file.path(),
+                        to.toString());
+        return ConfigFileInstaller.found(member, file.path()).isPresent()
+                ? List.of(backUp(file.path(), from), note)
+                : List.of(note);
+    }
+
+    private static Step backUp(String path, MinorVersion from) {
+        return MemberScripts.run("keep.sh", TIMEOUT, path, backupPath(path, from));
+    }
+
+    /**
+     * Returns the backup path: a hidden sibling, so that a glob like {@code /etc/etcd.d/*} skips
+     * it.
+     */
+    private static String backupPath(String path, MinorVersion from) {
+        int name = path.lastIndexOf('/') + 1;
+        return path.substring(0, name) + "." + path.substring(name) + ".rappel-" + from;
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<ConfigTranslationArguments> call, Act act)
+            throws Failure, InterruptedException {
+        return ConfigFileInstaller.act(host, act);
+    }
+
+    @Override
+    public Undo undo(
+            DiscoveredMember before,
+            ModuleCall<ConfigTranslationArguments> call,
+            Change.Some<DiscoveredMember> change) {
+        return ConfigFileInstaller.undo(before, change.acts());
+    }
+
+    @Override
+    public Value.MapValue result(
+            DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+        LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
+        Optional<MinorVersion> minor =
+                call.args().from().or(member::installed).map(MinorVersion::of);
+        fields.put(
+                "config_file",
+                new Value.Text(
+                        minor.filter(m -> ConfigTranslator.supports(m, m))
+                                .flatMap(m -> member.config(m).configFile())
+                                .orElse("")));
+        return new Value.MapValue(fields);
+    }
+
+    /**
+     * Warns if the configuration was edited since the downgrade. It is then translated instead of
+     * restored, and may lack some of the original options.
+     */
+    @Override
+    public Optional<Message> message(
+            DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+        MinorVersion to = MinorVersion.of(call.args().to());
+        Optional<MinorVersion> from =
+                call.args().from().or(member::installed).map(MinorVersion::of);
+        if (from.isEmpty() || PreviousMinorConfig.of(member, from.get(), to).isPresent()) {
+            return Optional.empty();
+        }
+        List<String> kept =
+                PreviousMinorConfig.written(member, from.get(), to).stream()
+                        .filter(p -> p.before().isPresent())
+                        .filter(p ->
+                                !ConfigFileInstaller.found(member, p.path())
+                                        .map(FoundText::text)
+                                        .equals(p.before()))
+                        .map(p -> backupPath(p.path(), to))
+                        .toList();
+        return kept.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Message(
+                                new Value.Text(
+                                        "the configuration has changed since it was written for"
+                                                + " etcd "
+                                                + to
+                                                + ", and may lack options that it had then: check "
+                                                + String.join(", ", kept)),
+                                0));
+    }
+}

@@ -1,0 +1,221 @@
+package dev.rappel.modules.etcd.host.options;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.config.ConfigTranslation;
+import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
+import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.config.OptionResourceCosts;
+import dev.rappel.modules.etcd.config.OptionSetter;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Sets options in the configuration files of a member. */
+public final class OptionsModule implements Module<OptionsArguments, OptionsModule.State> {
+    /**
+     * @param listed the member's entry in the member list; queried only if its peer listeners
+     *     change
+     * @param rejection the error with which the installed binary rejects the new values
+     */
+    record State(
+            DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection) {
+        State with(DiscoveredMember other) {
+            return new State(other, listed, rejection);
+        }
+    }
+
+    /** The member's files as an earlier task will have left them. */
+    public record OptionsWritten(DiscoveredMember member) implements Effect {}
+
+    public static final ModuleSpec<OptionsArguments> SPEC =
+            ModuleSpec.of(
+                    "etcd.options",
+                    OptionsArguments.class,
+                    """
+                    Sets options of the member wherever they are defined: as a flag in the unit, as \
+                            a variable, or in the configuration file. A new option is added to the \
+                            configuration file or to a drop-in. The installed binary validates the values \
+                            before any file is changed; they take effect after `etcd.start`.\
+                    """,
+                    """
+                    - name: Write raft snapshots more often
+                      etcd.options:
+                        options: {snapshot-count: 10000}
+                      become: true
+                    """);
+
+    private final MemberDiscovery discovery;
+
+    public OptionsModule(BinaryVersionCache digests) {
+        this.discovery = new MemberDiscovery(digests);
+    }
+
+    @Override
+    public ModuleSpec<OptionsArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<OptionsArguments> call) {
+        return new ObservationMethod.Direct<>(host -> observe(host, call));
+    }
+
+    private State observe(HostAccess host, ModuleCall<OptionsArguments> call)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        Map<String, String> options = call.args().options();
+        Optional<MinorVersion> minor = RestartBlockers.minor(member);
+        if (minor.isEmpty()
+                || OptionSetter.set(member.config(minor.get()), minor.get(), options, "")
+                        .files()
+                        .isEmpty()) {
+            return new State(member, Optional.empty(), Optional.empty());
+        }
+        // A configuration file takes durations as bare numbers, which flags do not; OptionSetter
+        // checks those.
+        boolean inFile = member.config(minor.get()).configFile().isPresent();
+        List<String> flags =
+                options.entrySet().stream()
+                        .filter(option ->
+                                !option.getValue().isEmpty()
+                                        && RestartBlockers.isLiteral(option.getValue()))
+                        .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
+                        .map(option -> "--" + option.getKey() + "=" + option.getValue())
+                        .toList();
+        return new State(
+                member,
+                options.containsKey(PeerUrlCheck.OPTION)
+                        ? PeerUrlCheck.listed(
+                                host, MemberAccessByHost.of(call, OptionsArguments::access))
+                        : Optional.empty(),
+                RestartBlockers.rejection(
+                        host, Objects.requireNonNull(member.programs().get("etcd")).path(), flags));
+    }
+
+    @Override
+    public State predict(State observed, ModuleCall<OptionsArguments> call, List<Act> earlier) {
+        return observed.with(
+                earlier.stream()
+                        .flatMap(act -> act.effects(OptionsWritten.class))
+                        .map(OptionsWritten::member)
+                        .filter(member -> member.unit().equals(observed.member().unit()))
+                        .reduce(observed.member(), (_, last) -> last));
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<OptionsArguments> call) {
+        DiscoveredMember member = state.member();
+        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        if (refusal.isPresent()) {
+            return refusal.get().blocked();
+        }
+        Optional<MinorVersion> minor =
+                member.installed()
+                        .map(MinorVersion::of)
+                        .filter(installed -> ConfigTranslator.supports(installed, installed));
+        if (minor.isEmpty()) {
+            return VersionChangeCheck.noProgram(member).blocked();
+        }
+        ConfigTranslation translation =
+                OptionSetter.set(
+                        member.config(minor.get()),
+                        minor.get(),
+                        call.args().options(),
+                        call.args().why());
+        if (!translation.refusals().isEmpty()) {
+            return new Change.Blocked<>(
+                    translation.refusals().stream()
+                            .map(r -> r.setting() + ": " + r.why())
+                            .collect(Collectors.joining("; ")),
+                    translation.refusals().getFirst().help());
+        }
+        if (translation.files().isEmpty()) {
+            return new Change.None<>();
+        }
+        if (state.rejection().isPresent()) {
+            return new Change.Blocked<>(
+                    "etcd "
+                            + member.installed().orElseThrow().written()
+                            + " rejects the new options: "
+                            + state.rejection().get(),
+                    "use the flag's format: sizes in bytes (8589934592), durations with a unit (5s)");
+        }
+        long database = member.data().stream().mapToLong(DataDirectory::dbBytes).max().orElse(0);
+        if (Optional.ofNullable(call.args().options().get("quota-backend-bytes"))
+                .flatMap(OptionResourceCosts::quota)
+                .filter(quota -> quota <= database)
+                .isPresent()) {
+            return new Change.Blocked<>(
+                    "the database size is "
+                            + QuantityText.size(database)
+                            + ", so with that quota the cluster would reject writes",
+                    "choose a larger quota-backend-bytes, or shrink the database first: etcd-defrag.yml",
+                    Change.Lifted.BY_ACTS);
+        }
+        DiscoveredMember predicted = ConfigFileInstaller.promised(member, translation);
+        Optional<HostProblem> moved =
+                state.listed()
+                        .flatMap(listed ->
+                                PeerUrlCheck.problem(
+                                        listed,
+                                        PeerUrlCheck.listenUrls(member.config(minor.get())),
+                                        PeerUrlCheck.listenUrls(predicted.config(minor.get()))));
+        if (moved.isPresent()) {
+            return moved.get().blocked();
+        }
+        List<Act> acts = new ArrayList<>();
+        acts.add(
+                ConfigFileInstaller.check(
+                        member.installed().orElseThrow().written(),
+                        Objects.requireNonNull(member.programs().get("etcd")).path(),
+                        translation));
+        for (FileChange file : translation.files()) {
+            acts.add(
+                    ConfigFileInstaller.write(member, translation, file, List.of())
+                            .having(List.of(new OptionsWritten(predicted))));
+        }
+        return new Change.Some<>(acts, state.with(predicted), Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<OptionsArguments> call, Act act)
+            throws Failure, InterruptedException {
+        return ConfigFileInstaller.act(host, act);
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<OptionsArguments> call, Change.Some<State> change) {
+        return ConfigFileInstaller.undo(before.member(), change.acts());
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<OptionsArguments> call) {
+        return ModuleCall.nothing();
+    }
+}

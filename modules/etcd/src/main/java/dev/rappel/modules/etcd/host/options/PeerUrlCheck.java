@@ -1,0 +1,119 @@
+package dev.rappel.modules.etcd.host.options;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks that a member keeps listening at its peer URL. Peers call the URL in the member list,
+ * which no option changes once the member has joined.
+ */
+public final class PeerUrlCheck {
+    static final String OPTION = "listen-peer-urls";
+    private static final String DEFAULT = "http://localhost:2380";
+
+    private PeerUrlCheck() {}
+
+    /** The host's member as the cluster lists it; empty if it has no peers or cannot be queried. */
+    static Optional<ListedMember> listed(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            long id = rpc.status().id();
+            List<ListedMember> members = rpc.members();
+            return members.stream()
+                    .filter(member -> member.id() == id && members.size() > 1)
+                    .findFirst();
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Compares the flags and variables of the running process with the configuration on disk. */
+    public static Optional<HostProblem> ofPendingConfig(
+            HostAccess host,
+            DiscoveredMember member,
+            MemberConfig config,
+            MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        String next = listenUrls(config);
+        Optional<String> running =
+                member.process()
+                        .filter(_ -> config.configFile().isEmpty() && config.parseError().isEmpty())
+                        .map(process ->
+                                ProcessOptionsReader.of(process.command(), process.environment())
+                                        .getOrDefault(OPTION, DEFAULT))
+                        .filter(urls -> !urls.equals(next));
+        return running.isEmpty()
+                ? Optional.empty()
+                : listed(host, connections).flatMap(listed -> problem(listed, running.get(), next));
+    }
+
+    static String listenUrls(MemberConfig config) {
+        return config.value(OPTION).filter(urls -> !urls.isEmpty()).orElse(DEFAULT);
+    }
+
+    /**
+     * Skips a member that did not listen on its peer URL before either, such as one behind a proxy.
+     */
+    static Optional<HostProblem> problem(ListedMember member, String before, String after) {
+        if (!RestartBlockers.isLiteral(after) || !serves(before, member) || serves(after, member)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new HostProblem(
+                        "with %s=%s the member would no longer listen at %s, its peer URL in the member list: its peers could not reach it"
+                                .formatted(OPTION, after, String.join(",", member.peerUrls())),
+                        "move one member at a time: run `etcdctl member update %s --peer-urls=NEW_URL`, then this playbook with the option set for that host only. Before moving to https, give all members their peer TLS options"
+                                .formatted(MemberStatus.hex(member.id()))));
+    }
+
+    private static boolean serves(String listenUrls, ListedMember member) {
+        List<Endpoint.Url> listeners = parse(List.of(listenUrls.split(",", -1)));
+        return parse(member.peerUrls()).stream()
+                .anyMatch(url -> listeners.stream().anyMatch(listener -> serves(listener, url)));
+    }
+
+    private static boolean serves(Endpoint.Url listener, Endpoint.Url url) {
+        if (listener.tls() != url.tls() || listener.port() != url.port()) {
+            return false;
+        }
+        if (listener.host().matches("[0:.]+")) {
+            return true;
+        }
+        try {
+            return InetAddress.ofLiteral(url.host()).equals(InetAddress.ofLiteral(listener.host()));
+        } catch (IllegalArgumentException hostName) {
+            // It may resolve to any address of the host.
+            return Endpoint.isLocal(url.host()) == Endpoint.isLocal(listener.host());
+        }
+    }
+
+    private static List<Endpoint.Url> parse(List<String> urls) {
+        List<Endpoint.Url> parsed = new ArrayList<>();
+        for (String url : urls) {
+            try {
+                parsed.add(Endpoint.Url.parse(url));
+            } catch (Failure notHttp) {
+                // A Unix socket serves no peer on another host.
+            }
+        }
+        return parsed;
+    }
+}

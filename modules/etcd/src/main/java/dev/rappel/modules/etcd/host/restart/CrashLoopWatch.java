@@ -1,0 +1,51 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Detects that a starting member's unit keeps crashing, or that systemd has given up on it. */
+public final class CrashLoopWatch {
+    /** A start or two may fail while the network comes up. */
+    private static final int MAX_CRASHES = 3;
+
+    private static final String SCRIPT = ScriptFactory.text(CrashLoopWatch.class, "crashed.sh");
+
+    private final String unit;
+    private final Set<String> crashedStarts = new HashSet<>();
+
+    public CrashLoopWatch(String unit) {
+        this.unit = unit;
+    }
+
+    /**
+     * Queries the unit once.
+     *
+     * @throws Failure of kind FAILED, with the member's log, if it will not come up
+     */
+    public void check(HostAccess host) throws Failure, InterruptedException {
+        String[] state = host.run(ScriptFactory.reading(SCRIPT, unit)).out().strip().split(" ", 2);
+        if (state[0].equals("failed")) {
+            throw failure(host, "it crashed, and systemd does not restart it");
+        }
+        if (state[0].equals("restarting")
+                && crashedStarts.add(state[1])
+                && crashedStarts.size() >= MAX_CRASHES) {
+            throw failure(host, "it keeps crashing");
+        }
+    }
+
+    private Failure failure(HostAccess host, String why) throws Failure, InterruptedException {
+        String log =
+                host.run(
+                                ScriptFactory.reading(
+                                        "journalctl -q -o cat --no-pager -n 200 -u \"$1\"", unit))
+                        .out();
+        return JournalExplainer.failure(
+                host.name(), unit, new ScriptResult(1, "why " + why + "\n" + log, ""));
+    }
+}

@@ -1,0 +1,207 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
+import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.host.BootState;
+import dev.rappel.modules.host.RebootArguments;
+import dev.rappel.modules.host.RebootModule;
+import dev.rappel.modules.systemd.PlannedUnitState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Reboots a member's host. Delegates the reboot to {@code reboot}, and the quorum check, the
+ * startup checks and the wait for the member to {@code etcd.start}.
+ */
+public final class MemberRebootModule
+        implements Module<MemberRebootArguments, MemberRebootModule.State> {
+    /**
+     * The host and its member.
+     *
+     * @param loss why the member's data would not survive a reboot
+     */
+    public record State(BootState host, RestartNeed member, Optional<HostProblem> loss) {}
+
+    public static final ModuleSpec<MemberRebootArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.reboot",
+                            MemberRebootArguments.class,
+                            """
+                            Reboots a member's host, like `reboot`. Right before, the guard checks that the \
+                            cluster keeps its quorum and transfers leadership. The task ends once the member \
+                            is serving again. Refuses to reboot if the member is not enabled at boot, or \
+                            would not start with the files on disk.\
+                            """,
+                            """
+                            - name: Boot the new kernel
+                              etcd.reboot:
+                                only_if_needed: true
+                              become: true
+                            """)
+                    .results(RebootModule.SPEC.result().toArray(DeclaredOutput[]::new));
+
+    private final RebootModule reboot = new RebootModule();
+    private final MemberRestartModule start;
+
+    public MemberRebootModule(BinaryVersionCache digests) {
+        this.start = new MemberRestartModule(digests);
+    }
+
+    @Override
+    public ModuleSpec<MemberRebootArguments> spec() {
+        return SPEC;
+    }
+
+    private static ModuleCall<RebootArguments> host(ModuleCall<MemberRebootArguments> call) {
+        return new ModuleCall<>(
+                call.args().reboot(), Map.of(), Map.of(), Map.of(), call.secret(), call.done());
+    }
+
+    private static ModuleCall<MemberRestartArguments> member(
+            ModuleCall<MemberRebootArguments> call) {
+        return new ModuleCall<>(
+                call.args().start(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                call.secret(),
+                Optional.empty(),
+                name -> Optional.of(call.on(name).start()));
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<MemberRebootArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            RestartNeed member = start.inspect(host, member(call));
+            return new State(
+                    RebootModule.readBootState(host, call.args().reboot().onlyIfNeeded()),
+                    member,
+                    DataMountCheck.problem(host, member.member(), call.args().assumeMounted()));
+        });
+    }
+
+    @Override
+    public State predict(
+            State observed, ModuleCall<MemberRebootArguments> call, List<Act> earlier) {
+        return new State(
+                reboot.predict(observed.host(), host(call), earlier),
+                start.predict(observed.member(), member(call), earlier),
+                observed.loss());
+    }
+
+    @Override
+    public boolean changesAnything(ModuleCall<MemberRebootArguments> call, List<Act> acts) {
+        return reboot.changesAnything(host(call), acts);
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<MemberRebootArguments> call) {
+        return switch (reboot.diff(state.host(), host(call))) {
+            case Change.None<BootState> _ -> new Change.None<>();
+            case Change.Blocked<BootState>(String why, String help, Change.Lifted lifted) ->
+                    new Change.Blocked<>(why, help, lifted);
+            case Change.Some<BootState> some -> diff(state, call, some);
+        };
+    }
+
+    private Change<State> diff(
+            State state, ModuleCall<MemberRebootArguments> call, Change.Some<BootState> some) {
+        if (state.loss().isPresent()) {
+            return state.loss().get().blocked();
+        }
+        DiscoveredMember member = state.member().member();
+        return switch (start.diff(state.member(), member(call))) {
+            case Change.Blocked<RestartNeed>(String why, String help, Change.Lifted lifted) ->
+                    new Change.Blocked<>(why, help, lifted);
+            case Change.None<RestartNeed> _ ->
+                    throw new IllegalStateException("etcd.start with `always` planned no change");
+            case Change.Some<RestartNeed> _ when !member.startsWithHost() ->
+                    new Change.Blocked<>(
+                            member.unit() + " is not enabled to start at boot",
+                            "run `systemctl enable " + member.unit() + "` on that host",
+                            Change.Lifted.BY_ACTS);
+            case Change.Some<RestartNeed> starts -> {
+                PlannedMemberStart effect = PlannedMemberStart.of(starts.acts().getFirst());
+                yield new Change.Some<>(
+                        some.acts().stream()
+                                .map(act ->
+                                        act.declaring(
+                                                List.of(
+                                                        effect,
+                                                        new PlannedUnitState(member.unit(), true))))
+                                .toList(),
+                        new State(some.promised(), starts.promised(), state.loss()),
+                        some.unknown());
+            }
+        };
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<MemberRebootArguments> call, Act act)
+            throws Failure, InterruptedException {
+        if (LeadershipTransfer.is(act)) {
+            return start.act(host, member(call), act);
+        }
+        if (!act.disrupts()) {
+            return reboot.act(host, host(call), act);
+        }
+        Predicate<MemberAlarm> toleratedAlarms = MemberRestartModule.toleratedAlarms(host, member(call));
+        Value.MapValue result = reboot.act(host, host(call), act);
+        MemberRestartModule.awaitService(host, member(call), act, toleratedAlarms);
+        return result;
+    }
+
+    @Override
+    public Undo undo(
+            State before, ModuleCall<MemberRebootArguments> call, Change.Some<State> change) {
+        return RebootModule.UNDO;
+    }
+
+    /** Identifies the member's process, so that a restart can be detected. */
+    @Override
+    public Optional<String> process(State state, ModuleCall<MemberRebootArguments> call) {
+        return start.process(state.member(), member(call));
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<MemberRebootArguments> call) {
+        return reboot.result(state.host(), host(call));
+    }
+
+    @Override
+    public GuardVerdict guard(HostAccess host, ModuleCall<MemberRebootArguments> call, Act act)
+            throws Failure, InterruptedException {
+        return start.guard(host, member(call), act);
+    }
+
+    /** A rollback does not reboot the host, so it needs no guard. */
+    @Override
+    public GuardVerdict guardUndo(
+            HostAccess host, ModuleCall<MemberRebootArguments> call, Act act) {
+        return GuardVerdict.UNCONDITIONAL;
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
+    }
+}

@@ -1,0 +1,536 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
+import dev.rappel.modules.etcd.cluster.QuorumGuard;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.member.RollbackCompatibilityCheck;
+import dev.rappel.modules.etcd.host.member.SystemdUnit;
+import dev.rappel.modules.etcd.host.options.OptionsModule;
+import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
+import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.systemd.DependentUnits;
+import dev.rappel.modules.systemd.PlannedUnitState;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Starts or restarts a member whose binary or configuration has changed, and waits until it is
+ * serving.
+ */
+public final class MemberRestartModule implements Module<MemberRestartArguments, RestartNeed> {
+    public static final ModuleSpec<MemberRestartArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.start",
+                            MemberRestartArguments.class,
+                            """
+                            Ensures that the member is serving with the binary and configuration on disk. \
+                            Restarts it only if either has changed, and starts it if it is stopped. Right \
+                            before the stop, the guard checks that the cluster keeps its quorum and \
+                            transfers leadership. If the new process does not serve, the reason is read from \
+                            its journal. Services that require the member are stopped with it and started \
+                            again before the task ends.\
+                            """,
+                            """
+                            - name: Restart the member if it has changed
+                              etcd.start:
+                                deadline: 5m
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "version", ValueType.Simple.TEXT, "The running version."),
+                            new DeclaredOutput(
+                                    "fresh",
+                                    ValueType.Simple.BOOL,
+                                    "Whether the member is running with the binary and configuration that are on disk."),
+                            new DeclaredOutput(
+                                    "hindrance",
+                                    ValueType.Simple.TEXT,
+                                    "Why the member must not be restarted with the files on disk; empty if a restart is safe or not needed."),
+                            new DeclaredOutput(
+                                    "pid", ValueType.Simple.INT, "The member's process ID."));
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+
+    private final MemberDiscovery discovery;
+
+    public MemberRestartModule(BinaryVersionCache digests) {
+        this.discovery = new MemberDiscovery(digests);
+    }
+
+    @Override
+    public ModuleSpec<MemberRestartArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<RestartNeed> observe(ModuleCall<MemberRestartArguments> call) {
+        return new ObservationMethod.Direct<>(host -> inspect(host, call));
+    }
+
+    RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call)
+            throws Failure, InterruptedException {
+        String unit = call.args().access().unit();
+        DiscoveredMember member = discovery.on(host, unit);
+        RestartNeed state = RestartNeed.of(member);
+        boolean upToDate = state.isFresh() && !call.args().always();
+        return upToDate || state.blocker().isPresent()
+                ? state
+                : state.with(blocker(host, member, connections(call)));
+    }
+
+    /** Runs the checks that need to query the binary, the files or the other members. */
+    private static Optional<HostProblem> blocker(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        Optional<HostProblem> found = RestartBlockers.refusal(host, member);
+        if (found.isEmpty()) {
+            found = RestartBlockers.pending(host, member, connections);
+        }
+        if (found.isEmpty()) {
+            found = RestartBlockers.unreadableLog(host, member);
+        }
+        if (found.isEmpty()) {
+            found = StartupPlacesCheck.findings(host, member).stream().findFirst();
+        }
+        Optional<MinorVersion> minor = RestartBlockers.minor(member);
+        if (found.isEmpty() && minor.isPresent()) {
+            found = RevocationListCheck.findings(host, member, minor.get()).stream().findFirst();
+        }
+        if (found.isEmpty() && minor.isPresent()) {
+            found =
+                    PeerUrlCheck.ofPendingConfig(
+                            host, member, member.config(minor.get()), connections);
+        }
+        return found.isPresent()
+                ? found
+                : StartupFilesCheck.findings(host, member, connections).stream().findFirst();
+    }
+
+    private static MemberAccessByHost connections(ModuleCall<MemberRestartArguments> call) {
+        return MemberAccessByHost.of(call, MemberRestartArguments::access);
+    }
+
+    /** Applies earlier acts to the files that the process was started with. */
+    @Override
+    public RestartNeed predict(
+            RestartNeed observed, ModuleCall<MemberRestartArguments> call, List<Act> earlier) {
+        DiscoveredMember member = observed.member();
+        String dropIns = "/etc/systemd/system/" + member.unit() + ".d/";
+        boolean restarted = false;
+        boolean stopped = false;
+        boolean binaryChanged = false;
+        boolean config = false;
+        Optional<DiscoveredMember> withOptions = Optional.empty();
+        for (Act act : earlier) {
+            String subject = act.subject();
+            if (act.kind() == Act.Kind.CHECK) {
+                continue;
+            }
+            Optional<Boolean> planned = PlannedUnitState.runsAfter(List.of(act), member.unit());
+            stopped = planned.map(running -> !running).orElse(stopped);
+            if (planned.orElse(false)) {
+                restarted = true;
+                binaryChanged = false;
+                config = false;
+            }
+            DiscoveredMember.Program etcd = member.programs().get("etcd");
+            binaryChanged |= etcd != null && etcd.path().equals(subject);
+            // Only etcd.options declares the text that it writes.
+            Optional<DiscoveredMember> stillKnown =
+                    withOptions.filter(known ->
+                            known.texts().stream().noneMatch(t -> t.path().equals(subject)));
+            withOptions =
+                    act.effects(OptionsModule.OptionsWritten.class)
+                            .map(OptionsModule.OptionsWritten::member)
+                            .filter(written -> written.unit().equals(member.unit()))
+                            .findFirst()
+                            .or(() -> stillKnown);
+            config |=
+                    subject.startsWith(dropIns)
+                            || member.texts().stream().anyMatch(t -> t.path().equals(subject));
+        }
+        // Other planned files are checked once they are written; they may fix the existing
+        // problems.
+        Optional<HostProblem> hindrance =
+                config
+                        ? withOptions
+                                .filter(_ -> RestartBlockers.ofConfig(member).isEmpty())
+                                .flatMap(RestartBlockers::ofConfig)
+                        : binaryChanged ? RestartBlockers.ofConfig(member) : observed.blocker();
+        if (stopped) {
+            return new RestartNeed(member.stopped(), false, false, hindrance);
+        }
+        boolean runs = restarted || member.process().isPresent();
+        return new RestartNeed(
+                member,
+                (observed.oldBinary() && !restarted) || (binaryChanged && runs),
+                (observed.oldConfig() && !restarted) || (config && runs),
+                hindrance,
+                restarted);
+    }
+
+    @Override
+    public Change<RestartNeed> diff(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
+        DiscoveredMember member = state.member();
+        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        if (refusal.isPresent()) {
+            return refusal.get().blocked();
+        }
+        boolean once = call.args().always() && call.done().isEmpty();
+        if (call.args().readOnly() || (state.isFresh() && !once)) {
+            return new Change.None<>();
+        }
+        if (state.blocker().isPresent()) {
+            return state.blocker().get().blocked();
+        }
+        boolean runs = state.started() || member.process().isPresent();
+        if (!runs && member.property("ActiveState").equals("active")) {
+            OtherEtcdInstances other = member.elsewhere();
+            return new Change.Blocked<>(other.why(member.unit(), true), other.help());
+        }
+        Disruption.Target target = member.supervisor().target(member);
+        Act act =
+                new Act(
+                                runs ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
+                                member.unit(),
+                                runs
+                                        ? "restart: " + reason(state) + dependents(member)
+                                        : "start: not running",
+                                Optional.empty(),
+                                runs,
+                                List.of(
+                                        member.supervisor()
+                                                .start(
+                                                        member,
+                                                        MemberTimeouts.of(
+                                                                member, call.args().deadline()))))
+                        .having(
+                                List.of(
+                                        new PlannedMemberStart(
+                                                member.supervisor(),
+                                                member.installed(),
+                                                MemberTimeouts.of(member, call.args().deadline())
+                                                        .start(),
+                                                member.process()
+                                                        .flatMap(
+                                                                DiscoveredMember.RunningMember
+                                                                        ::version),
+                                                member.process()
+                                                        .flatMap(
+                                                                RollbackCompatibilityCheck::reads)),
+                                        runs
+                                                ? new Disruption(
+                                                        target, Disruption.Extent.TEMPORARY)
+                                                : new ServiceStart(target),
+                                        new PlannedUnitState(member.unit(), true)));
+        return new Change.Some<>(
+                List.of(act),
+                new RestartNeed(member, false, false, Optional.empty()),
+                Set.of("pid", "version", "fresh"));
+    }
+
+    static String dependents(DiscoveredMember member) {
+        return DependentUnits.describe(member.property(DiscoveredMember.DEPENDENTS).lines().toList());
+    }
+
+    private static String reason(RestartNeed state) {
+        if (state.oldBinary()) {
+            return state.oldConfig() ? "new binary, new configuration" : "new binary";
+        }
+        if (state.oldConfig()) {
+            return "new configuration";
+        }
+        return state.isUp() ? "requested" : "not serving";
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
+            throws Failure, InterruptedException {
+        if (LeadershipTransfer.is(act)) {
+            var _ = new LeadershipTransfer(connections(call), installed(host, call)).from(host);
+            return ModuleCall.nothing();
+        }
+        Predicate<MemberAlarm> known = toleratedAlarms(host, call);
+        host.reportProgress("waiting until " + act.subject() + " is serving");
+        for (Step step : act.steps()) {
+            run(host, act, step);
+        }
+        Step watch = PlannedMemberStart.of(act).supervisor().watch(act.subject());
+        awaitServing(host, act, call.args(), () -> run(host, act, watch));
+        requireNoNewAlarm(host, call, known);
+        return ModuleCall.nothing();
+    }
+
+    /** Starts a member that has no clients yet, as a step of another module. */
+    public void start(HostAccess host, ModuleCall<MemberRestartArguments> call)
+            throws Failure, InterruptedException {
+        switch (diff(inspect(host, call), call)) {
+            case Change.None<RestartNeed>() -> {}
+            case Change.Blocked<RestartNeed>(String why, String help, var _) ->
+                    throw Failure.of(Failure.Kind.REFUSED, "the member was not started")
+                            .why(why)
+                            .help(help);
+            case Change.Some<RestartNeed>(var acts, var _, var _) -> {
+                for (Act act : acts) {
+                    var _ = act(host, call, act);
+                }
+            }
+        }
+    }
+
+    /** Waits until the member is serving after a reboot, and checks that it raised no alarm. */
+    static void awaitService(
+            HostAccess host,
+            ModuleCall<MemberRestartArguments> call,
+            Act act,
+            Predicate<MemberAlarm> known)
+            throws Failure, InterruptedException {
+        CrashLoopWatch crashes = new CrashLoopWatch(call.args().access().unit());
+        awaitServing(
+                host,
+                act,
+                call.args(),
+                PlannedMemberStart.of(act).supervisor() instanceof SystemdUnit
+                        ? () -> crashes.check(host)
+                        : () -> {});
+        requireNoNewAlarm(host, call, known);
+    }
+
+    /** Throws once it is certain that the member will not come up. */
+    @FunctionalInterface
+    private interface Watch {
+        void look() throws Failure, InterruptedException;
+    }
+
+    /** Returns the installed version, which the members restarted earlier are already running. */
+    private Optional<VersionNumber> installed(
+            HostAccess host, ModuleCall<MemberRestartArguments> call)
+            throws Failure, InterruptedException {
+        String unit = call.args().access().unit();
+        return discovery.on(host, unit).installed();
+    }
+
+    static Predicate<MemberAlarm> toleratedAlarms(HostAccess host, ModuleCall<MemberRestartArguments> call)
+            throws Failure, InterruptedException {
+        Optional<Predicate<MemberAlarm>> configured = call.args().known();
+        if (configured.isPresent()) {
+            return configured.get();
+        }
+        return ClusterQuery.at(host, connections(call)).alarms()::contains;
+    }
+
+    /**
+     * Fails if the restart raised an alarm. A member may serve reads although its database exceeds
+     * its quota; the first write then raises NOSPACE, and the whole cluster rejects writes.
+     */
+    private static void requireNoNewAlarm(
+            HostAccess host, ModuleCall<MemberRestartArguments> call, Predicate<MemberAlarm> known)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections = connections(call);
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            rpc.nudge();
+            return; // etcd grants no lease while any alarm is active
+        } catch (Failure refused) {
+            // Look for an alarm below. Without one, this may be a learner, which rejects writes.
+        }
+        List<ClusterProblem> newAlarms =
+                ClusterHealthCheck.alarms(ClusterQuery.at(host, connections), known.negate());
+        if (!newAlarms.isEmpty()) {
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "an alarm was raised after " + host.name() + " was restarted")
+                    .why(ClusterProblem.seen(newAlarms))
+                    .help(ClusterProblem.help(newAlarms));
+        }
+    }
+
+    /**
+     * Waits until a linearizable read succeeds. Readiness in systemd is not enough: etcd reports it
+     * after joining the cluster, and may still exit because it cannot serve clients. The read also
+     * proves that the member has caught up, which the guard of the next restart requires.
+     */
+    private static void awaitServing(
+            HostAccess host, Act act, MemberRestartArguments args, Watch watch)
+            throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(PlannedMemberStart.of(act).time());
+        while (true) {
+            try (EtcdClient rpc = MemberConnector.open(host, args.access())) {
+                if (rpc.status().learner()) {
+                    var _ = rpc.serializableRead(READ_TIMEOUT);
+                } else {
+                    var _ = rpc.read(READ_TIMEOUT);
+                }
+                return;
+            } catch (Failure failure) {
+                if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                    throw failure;
+                }
+                watch.look();
+                if (countdown.isOver()) {
+                    throw failure;
+                }
+            }
+            host.pause(POLL_INTERVAL);
+        }
+    }
+
+    private static void run(HostAccess host, Act act, Step step)
+            throws Failure, InterruptedException {
+        if (step instanceof Step.Run(var script)) {
+            ScriptResult reply = host.run(script);
+            if (!reply.ok()) {
+                String log = PlannedMemberStart.of(act).supervisor().log(act.subject());
+                throw JournalExplainer.failure(host.name(), act.subject(), log, reply);
+            }
+        } else {
+            var _ = MemberScripts.one(host, act.subject() + " was not started", step);
+        }
+    }
+
+    @Override
+    public Undo undo(
+            RestartNeed before,
+            ModuleCall<MemberRestartArguments> call,
+            Change.Some<RestartNeed> change) {
+        return before.member()
+                .supervisor()
+                .undoStart(
+                        before.member(),
+                        MemberTimeouts.of(before.member(), call.args().deadline()));
+    }
+
+    /** Extracts from the journal why the member did not start after the rollback either. */
+    @Override
+    public String undoFailure(ScriptResult reply) {
+        return JournalExplainer.why(reply);
+    }
+
+    @Override
+    public Value.MapValue result(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
+        LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
+        fields.put(
+                "version",
+                new Value.Text(
+                        state.member()
+                                .process()
+                                .flatMap(DiscoveredMember.RunningMember::version)
+                                .map(VersionNumber::written)
+                                .orElse("")));
+        fields.put("fresh", new Value.Bool(state.isFresh()));
+        fields.put("hindrance", new Value.Text(blocker(state)));
+        fields.put(
+                "pid",
+                new Value.Int(
+                        state.member()
+                                .process()
+                                .map(DiscoveredMember.RunningMember::pid)
+                                .orElse(0L)));
+        return new Value.MapValue(fields);
+    }
+
+    private static String blocker(RestartNeed state) {
+        return state.isFresh() ? "" : state.blocker().map(HostProblem::toString).orElse("");
+    }
+
+    /** After a lost connection the host may have rebooted, and the member may still be starting. */
+    @Override
+    public Duration settlingTime(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
+        DiscoveredMember member = state.member();
+        return member.isStarting()
+                ? MemberTimeouts.of(member, call.args().deadline()).start()
+                : Duration.ZERO;
+    }
+
+    /** Identifies the member's process, so that a restart can be detected. */
+    @Override
+    public Optional<String> process(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
+        return state.member().process().map(process -> "process " + process.pid());
+    }
+
+    /** With {@code read_only}, lists the changed files or warns about a wrapper script. */
+    @Override
+    public Optional<Message> message(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
+        DiscoveredMember member = state.member();
+        List<String> newer = member.newer();
+        List<String> scripts = member.scripts();
+        if (!call.args().readOnly() || member.process().isEmpty()) {
+            return Optional.empty();
+        }
+        if (!newer.isEmpty()) {
+            return note("changed since etcd was started: " + String.join(", ", newer));
+        }
+        return scripts.isEmpty() || !state.isFresh()
+                ? Optional.empty()
+                : note(
+                        "etcd is started by "
+                                + scripts.getFirst()
+                                + ", and changes to what the script reads may go unnoticed:"
+                                + " after such a change restart with -e etcd_restart_all=true");
+    }
+
+    private static Optional<Message> note(String text) {
+        return Optional.of(new Message(new Value.Text(text), 0));
+    }
+
+    @Override
+    public GuardVerdict guard(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
+            throws Failure, InterruptedException {
+        return RestartGuard.of(call.args(), PlannedMemberStart.of(act).next())
+                .ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
+    }
+
+    @Override
+    public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
+            throws Failure, InterruptedException {
+        Optional<GuardVerdict> refusal =
+                RollbackCompatibilityCheck.refusal(
+                        host, connections(call), PlannedMemberStart.of(act));
+        return refusal.isPresent() ? refusal.get() : QuorumGuard.rollbackVerdict(host, connections(call));
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
+    }
+}

@@ -1,0 +1,205 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
+import dev.rappel.modules.etcd.host.member.RollbackCompatibilityCheck;
+import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.systemd.PlannedUnitState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Stops a member. The service guard checks the quorum and transfers leadership. */
+public final class MemberStopModule implements Module<MemberStopArguments, MemberStopModule.State> {
+    /**
+     * The member on its host.
+     *
+     * @param running whether its unit is up, starting or still stopping, now or after earlier tasks
+     */
+    public record State(DiscoveredMember member, boolean running) {}
+
+    /** The process that an act stops, which its rollback would start again. */
+    private record StoppedProcess(DiscoveredMember.RunningMember process) implements Effect {}
+
+    public static final ModuleSpec<MemberStopArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.stop",
+                            MemberStopArguments.class,
+                            """
+                            Stops the member. Right before, the guard checks that the cluster keeps its \
+                            quorum and transfers leadership. The interruption lasts until `etcd.start` or \
+                            `systemd` starts the member, and with it the services that require it. A \
+                            rollback starts the previous binary, unless that can no longer read the data. \
+                            Static pods are not supported.\
+                            """,
+                            """
+                            - name: Stop the member
+                              etcd.stop:
+                                deadline: 5m
+                              become: true
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "unit",
+                                    ValueType.Simple.TEXT,
+                                    "The full name of the member's unit."));
+
+    private final MemberDiscovery discovery;
+
+    public MemberStopModule(BinaryVersionCache digests) {
+        this.discovery = new MemberDiscovery(digests);
+    }
+
+    @Override
+    public ModuleSpec<MemberStopArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<MemberStopArguments> call) {
+        String unit = call.args().access().unit();
+        return new ObservationMethod.Scripted<>(
+                discovery.ask(unit), reply -> state(discovery.answer(unit, reply)));
+    }
+
+    static State state(DiscoveredMember member) {
+        return new State(
+                member,
+                member.isStarting() || !member.property("ActiveState").matches("inactive|failed"));
+    }
+
+    @Override
+    public State predict(State observed, ModuleCall<MemberStopArguments> call, List<Act> earlier) {
+        DiscoveredMember member = observed.member();
+        return PlannedUnitState.runsAfter(earlier, member.unit())
+                .map(running -> new State(member, running))
+                .orElse(observed);
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<MemberStopArguments> call) {
+        DiscoveredMember member = state.member();
+        if (!member.isUnit()) {
+            return VersionChangeCheck.noUnit(member).blocked();
+        }
+        Optional<Step> stop = member.supervisor().stop(member, timeouts(member, call));
+        if (stop.isEmpty()) {
+            return new Change.Blocked<>(
+                    "the member is a static pod, which the kubelet would start again at once",
+                    "remove this task: `etcd.binary` and `etcd.config` prepare a new manifest, and `etcd.start` restarts the pod with it");
+        }
+        if (!state.running()) {
+            return new Change.None<>();
+        }
+        if (member.process().isEmpty() && member.property("ActiveState").equals("active")) {
+            OtherEtcdInstances other = member.elsewhere();
+            return new Change.Blocked<>(other.why(member.unit(), true), other.help());
+        }
+        Act act =
+                Act.quiet(
+                                Act.Kind.INTERRUPT,
+                                member.unit(),
+                                "stop" + MemberRestartModule.dependents(member),
+                                stop.get())
+                        // The script's parameters describe the process, which may not run yet in
+                        // the plan.
+                        .detailing(Map.of("action", "stop"))
+                        .declaring(
+                                List.of(
+                                        new Disruption(
+                                                member.supervisor().target(member),
+                                                Disruption.Extent.LASTING),
+                                        new PlannedUnitState(member.unit(), false)))
+                        .declaring(member.process().map(StoppedProcess::new).stream().toList());
+        return new Change.Some<>(List.of(act), new State(member.stopped(), false), Set.of());
+    }
+
+    private static MemberTimeouts timeouts(
+            DiscoveredMember member, ModuleCall<MemberStopArguments> call) {
+        return MemberTimeouts.of(member, call.args().deadline());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
+            throws Failure, InterruptedException {
+        MemberScripts.all(host, act.subject() + " was not stopped", act.steps());
+        return ModuleCall.nothing();
+    }
+
+    @Override
+    public Duration settlingTime(State state, ModuleCall<MemberStopArguments> call) {
+        DiscoveredMember member = state.member();
+        return member.property("ActiveState").equals("deactivating")
+                ? timeouts(member, call).stop()
+                : Duration.ZERO;
+    }
+
+    /** Stops whatever a later task started, then starts the member from the restored files. */
+    @Override
+    public Undo undo(
+            State before, ModuleCall<MemberStopArguments> call, Change.Some<State> change) {
+        DiscoveredMember member = before.member();
+        return member.supervisor().undoStart(member, timeouts(member, call));
+    }
+
+    @Override
+    public String undoFailure(ScriptResult reply) {
+        return JournalExplainer.why(reply);
+    }
+
+    /** Refuses the rollback if the previous binary cannot read the data any more. */
+    @Override
+    public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
+            throws Failure, InterruptedException {
+        Optional<DiscoveredMember.RunningMember> previous =
+                act.effects(StoppedProcess.class).map(StoppedProcess::process).findFirst();
+        DiscoveredMember member = discovery.on(host, call.args().access().unit());
+        PlannedMemberStart replacement =
+                new PlannedMemberStart(
+                        member.supervisor(),
+                        member.installed(),
+                        timeouts(member, call).start(),
+                        previous.flatMap(DiscoveredMember.RunningMember::version),
+                        previous.flatMap(RollbackCompatibilityCheck::reads));
+        return RollbackCompatibilityCheck.refusal(
+                        host, MemberAccessByHost.of(call, MemberStopArguments::access), replacement)
+                .orElseGet(() -> new GuardVerdict.Allowed(ModuleCall.nothing()));
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<MemberStopArguments> call) {
+        return new ResultBuilder().put("unit", state.member().unit()).fields();
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.systemd.PlannedUnitState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Restarts a member at the same time as all others. Bypasses the guard: the caller must justify the
+ * outage.
+ */
+public final class OutageRestart {
+    private OutageRestart() {}
+
+    /** Returns why the member would not start with the files on disk. */
+    public static Optional<HostProblem> blocker(DiscoveredMember member) {
+        return member.supervisor().refusal(member).or(() -> RestartBlockers.blocker(member));
+    }
+
+    public static Act act(
+            DiscoveredMember member, Optional<Duration> deadline, String description) {
+        return new Act(
+                        Act.Kind.INTERRUPT,
+                        member.unit(),
+                        description,
+                        Optional.empty(),
+                        true,
+                        List.of(
+                                member.supervisor()
+                                        .start(member, MemberTimeouts.of(member, deadline))))
+                .having(
+                        List.of(
+                                new Disruption(
+                                        member.supervisor().target(member),
+                                        Disruption.Extent.OUTAGE),
+                                new PlannedUnitState(member.unit(), true)));
+    }
+
+    /** Performs {@link #act}; a failure carries the member's log. */
+    public static void run(HostAccess host, Act act) throws Failure, InterruptedException {
+        for (Step step : act.steps()) {
+            if (step instanceof Step.Run(Script script)) {
+                ScriptResult reply = host.run(script);
+                if (!reply.ok()) {
+                    throw JournalExplainer.failure(host.name(), act.subject(), reply);
+                }
+            } else {
+                var _ = MemberScripts.one(host, act.subject() + " was not started", step);
+            }
+        }
+    }
+}

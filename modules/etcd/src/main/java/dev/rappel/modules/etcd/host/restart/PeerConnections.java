@@ -1,0 +1,390 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.PeerTlsFiles;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.tls.PemReader;
+import dev.rappel.modules.tls.TlsSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Verifies that new peer connections can be opened from and to one member.
+ *
+ * <p>Health checks do not show this: established connections outlive a bad certificate, and raft
+ * works as long as one of two members can call the other. Each direction is therefore probed from
+ * the caller's host with the caller's certificate. If no peer has a host in the play, the member's
+ * own host stands in for them. Only connections with peers that are healthy count.
+ */
+public final class PeerConnections {
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final long MAX_FILE_BYTES = 1 << 20;
+
+    /** One direction between two members, by their ids. */
+    record Link(long from, long to) {}
+
+    /**
+     * @param problem empty if the connection works
+     * @param refusedMember the member whose certificate was refused, if that is the problem
+     */
+    record Outcome(Link link, Optional<String> problem, Optional<Long> refusedMember) {}
+
+    /** Queries the cluster. */
+    @FunctionalInterface
+    interface Survey {
+        ClusterState now() throws Failure, InterruptedException;
+    }
+
+    private final MemberAccessByHost connections;
+    private final ClusterState state;
+    private final List<Link> links;
+
+    /** Whether a probe failed when the links were selected. */
+    private final boolean sawFailure;
+
+    private PeerConnections(
+            MemberAccessByHost connections,
+            ClusterState state,
+            List<Link> links,
+            boolean sawFailure) {
+        this.sawFailure = sawFailure;
+        this.connections = connections;
+        this.state = state;
+        this.links = links;
+    }
+
+    /**
+     * Returns all connections between the host's member and its healthy peers. A new member needs
+     * all of them.
+     */
+    public static PeerConnections all(
+            HostAccess host, MemberAccessByHost connections, ClusterState state) {
+        List<Link> links = new ArrayList<>();
+        state.on(host.name())
+                .map(self -> self.status().id())
+                .ifPresent(self -> {
+                    for (ListedMember peer : state.listed()) {
+                        if (peer.id() != self && isHealthy(state, peer.id())) {
+                            links.add(new Link(self, peer.id()));
+                            if (hostOf(host, state, peer.id()).isPresent()) {
+                                links.add(new Link(peer.id(), self));
+                            }
+                        }
+                    }
+                    if (!links.isEmpty() && links.stream().noneMatch(link -> link.to() == self)) {
+                        links.add(new Link(self, self));
+                    }
+                });
+        return new PeerConnections(connections, state, links, false);
+    }
+
+    /**
+     * Returns the subset of {@link #all} that works now. Call it before a change, and {@link
+     * #verify} after.
+     */
+    public static PeerConnections working(
+            HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        PeerConnections all = all(host, connections, state);
+        List<Outcome> outcomes = all.probe(host, all.links);
+        return new PeerConnections(
+                connections,
+                state,
+                outcomes.stream()
+                        .filter(outcome -> outcome.problem().isEmpty())
+                        .map(Outcome::link)
+                        .toList(),
+                !broken(outcomes).isEmpty());
+    }
+
+    /**
+     * Like {@link #working}, but includes connections that fail only because the member's
+     * certificate was replaced after it started. The established ones still work, and a restart
+     * would close them.
+     */
+    public static PeerConnections beforeRestart(
+            HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        PeerConnections all = all(host, connections, state);
+        List<Outcome> outcomes = all.probe(host, all.links);
+        Optional<Long> self = state.on(host.name()).map(report -> report.status().id());
+        Predicate<Outcome> ownCertificate =
+                outcome ->
+                        outcome.link().from() != outcome.link().to()
+                                && outcome.refusedMember().equals(self);
+        boolean replaced =
+                outcomes.stream().anyMatch(ownCertificate)
+                        && PeerTlsFiles.isCertificateNewerThanProcess(
+                                host, connections.of(host).unit());
+        return new PeerConnections(
+                connections,
+                state,
+                outcomes.stream()
+                        .filter(outcome ->
+                                outcome.problem().isEmpty()
+                                        || (replaced && ownCertificate.test(outcome)))
+                        .map(Outcome::link)
+                        .toList(),
+                !broken(outcomes).isEmpty());
+    }
+
+    /** The {@linkplain PeerIsolation isolated} voters of a cluster, one problem each. */
+    public static List<ClusterProblem> isolatedVoters(
+            HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        List<HostAccess> voters = state.voters(host.partitionHosts());
+        return voters.isEmpty()
+                ? List.of()
+                : List.copyOf(
+                        working(voters.getFirst(), connections, state).isolated(host).values());
+    }
+
+    /**
+     * The isolated voters among the peers of the host's member. Empty if that member is isolated
+     * itself: its restart may be the repair, and two isolated members must not block each other.
+     */
+    public List<ClusterProblem> isolatedPeers(HostAccess host)
+            throws Failure, InterruptedException {
+        Map<Long, ClusterProblem> isolated = isolated(host);
+        return state.on(host.name())
+                        .filter(self -> isolated.containsKey(self.status().id()))
+                        .isPresent()
+                ? List.of()
+                : List.copyOf(isolated.values());
+    }
+
+    /**
+     * An isolated member has a broken link to every peer, so no more probes are needed if none
+     * failed.
+     */
+    private Map<Long, ClusterProblem> isolated(HostAccess host)
+            throws Failure, InterruptedException {
+        if (!sawFailure) {
+            return Map.of();
+        }
+        List<Long> healthy =
+                state.listed().stream()
+                        .map(ListedMember::id)
+                        .filter(id -> isHealthy(state, id))
+                        .toList();
+        List<Long> callers =
+                healthy.stream().filter(id -> hostOf(host, state, id).isPresent()).toList();
+        List<Link> mesh =
+                callers.stream()
+                        .flatMap(from -> healthy.stream().map(to -> new Link(from, to)))
+                        .filter(link -> link.from() != link.to() || callers.size() == 1)
+                        .toList();
+        List<Outcome> outcomes = probe(host, mesh);
+        Map<Long, ClusterProblem> isolated = new LinkedHashMap<>();
+        for (ListedMember voter : state.voters()) {
+            List<Outcome> evidence = PeerIsolation.evidence(voter.id(), outcomes);
+            if (!evidence.isEmpty()) {
+                String name = state.name(voter.id());
+                isolated.put(
+                        voter.id(),
+                        new ClusterProblem(
+                                name,
+                                "it is serving, but new peer connections fail ("
+                                        + describe(evidence)
+                                        + ")",
+                                "fix it first, with -l "
+                                        + name
+                                        + " if it needs a restart: "
+                                        + help(host)));
+            }
+        }
+        return isolated;
+    }
+
+    private String help(HostAccess host) {
+        return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the member that refuses logs the reason: journalctl -u "
+                + connections.of(host).unit()
+                + " | grep 'rejected connection'";
+    }
+
+    /**
+     * Waits until the connections work; a broken one is tried at least twice.
+     *
+     * @throws Failure of kind FAILED if one is still broken after the timeout
+     */
+    public void verify(HostAccess host, Duration timeout) throws Failure, InterruptedException {
+        verify(host, timeout, () -> ClusterSurvey.of(host, connections));
+    }
+
+    void verify(HostAccess host, Duration timeout, Survey survey)
+            throws Failure, InterruptedException {
+        Countdown time = new Countdown(timeout);
+        List<Outcome> broken = broken(probe(host, links));
+        while (!broken.isEmpty()) {
+            host.reportProgress("waiting " + time + " for peer connections: " + describe(broken));
+            host.pause(RETRY_INTERVAL);
+            List<Outcome> again = broken(probe(host, broken.stream().map(Outcome::link).toList()));
+            broken = again.isEmpty() ? again : withHealthyPeers(host, survey.now(), again);
+            if (!broken.isEmpty() && time.isOver()) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "etcd on "
+                                        + host.name()
+                                        + " and its peers cannot open new connections")
+                        .why(describe(broken))
+                        .help(help(host));
+            }
+        }
+    }
+
+    /** Drops the connections whose peer has failed, or whose URL was updated, since they worked. */
+    private List<Outcome> withHealthyPeers(
+            HostAccess host, ClusterState now, List<Outcome> broken) {
+        long self = state.on(host.name()).orElseThrow().status().id();
+        return broken.stream()
+                .filter(outcome ->
+                        Stream.of(outcome.link().from(), outcome.link().to())
+                                .allMatch(id -> id == self || isHealthy(now, id)))
+                .filter(outcome ->
+                        peerUrls(now, outcome.link().to())
+                                .equals(peerUrls(state, outcome.link().to())))
+                .toList();
+    }
+
+    /** Links that cannot be probed are left out. */
+    private List<Outcome> probe(HostAccess host, List<Link> wanted)
+            throws Failure, InterruptedException {
+        List<Long> callers = wanted.stream().map(Link::from).distinct().toList();
+        return Parallel.all(
+                        callers,
+                        id -> {
+                            HostAccess caller = hostOf(host, state, id).orElseThrow();
+                            try {
+                                return probeFrom(
+                                        caller,
+                                        wanted.stream().filter(link -> link.from() == id).toList());
+                            } catch (Failure failure) {
+                                if (failure.kind() == Failure.Kind.UNREACHABLE
+                                        && caller.name().equals(host.name())) {
+                                    throw failure;
+                                }
+                                return List.<Outcome>of();
+                            }
+                        })
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Outcome> probeFrom(HostAccess caller, List<Link> outgoing)
+            throws Failure, InterruptedException {
+        boolean usesTls =
+                outgoing.stream()
+                        .flatMap(link -> peerUrls(state, link.to()).stream())
+                        .anyMatch(url -> url.startsWith("https:"));
+        Optional<PeerTlsFiles> files =
+                usesTls ? PeerTlsFiles.of(caller, connections.of(caller).unit()) : Optional.empty();
+        TlsSettings tls =
+                files.isPresent()
+                        ? load(caller, files.get())
+                        : TlsSettings.of(List.of(), List.of(), Optional.empty(), false);
+        return Parallel.all(outgoing, link -> probeLink(caller, link, tls)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Outcome> probeLink(HostAccess caller, Link link, TlsSettings tls)
+            throws Failure, InterruptedException {
+        Optional<String> problem = Optional.empty();
+        Optional<Long> refused = Optional.empty();
+        for (String url : peerUrls(state, link.to())) {
+            switch (PeerProbe.run(caller, Endpoint.Url.parse(url), tls)) {
+                case PeerProbe.Accepted _ -> {
+                    return Optional.of(new Outcome(link, Optional.empty(), Optional.empty()));
+                }
+                case PeerProbe.Forbidden _ -> {
+                    return Optional.empty();
+                }
+                case PeerProbe.Refused(PeerHandshake.Refusal refusal) -> {
+                    problem = Optional.of(refusal.why());
+                    refused =
+                            Optional.of(
+                                    refusal.who() == PeerHandshake.Refused.THIS_ONE
+                                            ? link.from()
+                                            : link.to());
+                }
+                case PeerProbe.NoAnswer(String why) -> problem = Optional.of(why);
+            }
+        }
+        return Optional.of(new Outcome(link, problem, refused));
+    }
+
+    private static TlsSettings load(HostAccess host, PeerTlsFiles files)
+            throws Failure, InterruptedException {
+        return new PeerHandshake(
+                        read(host, files.certificate()).certificates(),
+                        read(host, files.key()).privateKey(),
+                        files.trustedCa().isPresent()
+                                ? read(host, files.trustedCa().get()).certificates()
+                                : List.of())
+                .tlsSettings();
+    }
+
+    private static PemReader read(HostAccess host, String path)
+            throws Failure, InterruptedException {
+        return new PemReader(path, host.read(path, MAX_FILE_BYTES).orElseGet(() -> new byte[0]));
+    }
+
+    private static List<Outcome> broken(List<Outcome> outcomes) {
+        return outcomes.stream().filter(outcome -> outcome.problem().isPresent()).toList();
+    }
+
+    /** Names each cause once, with the connections that it affects. */
+    private String describe(List<Outcome> broken) {
+        return broken.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                outcome -> outcome.problem().orElseThrow(),
+                                LinkedHashMap::new,
+                                Collectors.mapping(
+                                        outcome ->
+                                                state.name(outcome.link().from())
+                                                        + " → "
+                                                        + state.name(outcome.link().to()),
+                                        Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(cause -> cause.getValue() + ": " + cause.getKey())
+                .collect(Collectors.joining("; "));
+    }
+
+    private static boolean isHealthy(ClusterState state, long id) {
+        return state.byId(id).filter(MemberReport.Answered::isHealthy).isPresent();
+    }
+
+    private static List<String> peerUrls(ClusterState state, long id) {
+        return state.listed().stream()
+                .filter(member -> member.id() == id)
+                .flatMap(member -> member.peerUrls().stream())
+                .toList();
+    }
+
+    private static Optional<HostAccess> hostOf(HostAccess host, ClusterState state, long id) {
+        return state.byId(id)
+                .flatMap(report ->
+                        Stream.concat(Stream.of(host), host.partitionHosts().stream())
+                                .filter(candidate -> candidate.name().equals(report.host()))
+                                .findFirst());
+    }
+}

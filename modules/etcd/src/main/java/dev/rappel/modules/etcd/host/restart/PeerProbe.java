@@ -1,0 +1,145 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.PortReason;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.tls.TlsSettings;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLException;
+
+/** Opens a new connection to a peer URL and requests {@code /version}, as etcd's members do. */
+final class PeerProbe {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * etcd checks the caller's address and the CRL after the handshake, and sends no alert
+     * (client/pkg/transport/listener_tls.go).
+     */
+    private static final PeerHandshake.Refusal CLOSED =
+            new PeerHandshake.Refusal(
+                    PeerHandshake.Refused.THIS_ONE,
+                    "connection closed after the TLS handshake: the certificate does not name the address that the host calls from, or peer-crl-file revokes it or cannot be parsed",
+                    PeerHandshake.Cause.CLOSED);
+
+    sealed interface Result {}
+
+    record Accepted() implements Result {}
+
+    record Refused(PeerHandshake.Refusal refusal) implements Result {}
+
+    record NoAnswer(String why) implements Result {}
+
+    /** The host forbids SSH port forwarding, so the result is unknown. */
+    record Forbidden() implements Result {}
+
+    private PeerProbe() {}
+
+    /**
+     * Probes a URL from a host.
+     *
+     * @throws Failure of kind UNREACHABLE if the SSH connection is lost
+     */
+    static Result run(HostAccess from, Endpoint.Url url, TlsSettings tls)
+            throws Failure, InterruptedException {
+        ByteChannel raw;
+        try {
+            raw = from.connect(url.host(), url.port(), TIMEOUT);
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            if (failure.is(PortReason.FORWARDING_FORBIDDEN)) {
+                return new Forbidden();
+            }
+            return new NoAnswer(
+                    failure.is(PortReason.CONNECTION_REFUSED)
+                            ? "connection refused"
+                            : failure.why());
+        }
+        AtomicBoolean timedOut = new AtomicBoolean();
+        Thread watchdog = Thread.ofVirtual().start(() -> closeAfterTimeout(raw, timedOut));
+        try {
+            Result result =
+                    url.tls()
+                            ? overTls(raw, url, tls)
+                            : request(raw, url, new NoAnswer("connection closed"));
+            return timedOut.get()
+                    ? new NoAnswer("no answer within " + DurationText.print(TIMEOUT))
+                    : result;
+        } finally {
+            watchdog.interrupt();
+            close(raw);
+        }
+    }
+
+    private static Result overTls(ByteChannel raw, Endpoint.Url url, TlsSettings tls) {
+        ByteChannel channel;
+        try {
+            channel = tls.over(raw, url.host(), url.port());
+        } catch (SSLException e) {
+            return classify(e);
+        } catch (IOException e) {
+            return new NoAnswer("connection closed during the TLS handshake");
+        }
+        Result result = request(channel, url, new Refused(CLOSED));
+        close(channel);
+        return result;
+    }
+
+    /** With TLS 1.3, an alert about the client's certificate arrives in place of the response. */
+    private static Result request(ByteChannel channel, Endpoint.Url url, Result ifClosed) {
+        String host = url.host().contains(":") ? "[" + url.host() + "]" : url.host();
+        String request = "GET /version HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+        try {
+            channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.ISO_8859_1)));
+        } catch (IOException closed) {
+            // An alert may still be waiting to be read.
+        }
+        ByteBuffer response = ByteBuffer.allocate("HTTP/1.1 200".length());
+        try {
+            while (response.hasRemaining()) {
+                if (channel.read(response) < 0) {
+                    return ifClosed;
+                }
+            }
+        } catch (SSLException e) {
+            return classify(e);
+        } catch (IOException e) {
+            return ifClosed;
+        }
+        return new String(response.array(), StandardCharsets.ISO_8859_1).matches("HTTP/1\\.. 200")
+                ? new Accepted()
+                : new NoAnswer("the response is not from an etcd peer");
+    }
+
+    private static Result classify(SSLException error) {
+        return PeerHandshake.refusalIn(error)
+                .<Result>map(Refused::new)
+                .orElseGet(() -> new NoAnswer("TLS handshake failed: " + error.getMessage()));
+    }
+
+    private static void closeAfterTimeout(ByteChannel raw, AtomicBoolean timedOut) {
+        try {
+            Thread.sleep(TIMEOUT);
+            timedOut.set(true);
+            close(raw);
+        } catch (InterruptedException answered) {
+            // The probe has ended.
+        }
+    }
+
+    private static void close(ByteChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException alreadyClosed) {
+            // The result is known by now.
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Countdown;
+import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.QuorumGuard;
+import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether a member may be restarted now. If an unhealthy peer is the only obstacle, waits
+ * for it to recover.
+ *
+ * @param quorumTimeout how long to wait for an unhealthy peer
+ * @param next the version that the member will start with; empty if unknown
+ * @param toleratedAlarms matches the tolerated alarms
+ */
+public record RestartGuard(
+        Duration quorumTimeout, Optional<VersionNumber> next, Predicate<MemberAlarm> toleratedAlarms) {
+    /** Long enough that a brief disk stall on a peer does not abort a rolling restart. */
+    private static final Duration DEFAULT_QUORUM_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /** Queries the status of all members. */
+    @FunctionalInterface
+    public interface ClusterProbe {
+        ClusterState now() throws Failure, InterruptedException;
+    }
+
+    static RestartGuard of(MemberRestartArguments args, Optional<VersionNumber> next) {
+        return new RestartGuard(
+                args.quorumTimeout().orElse(DEFAULT_QUORUM_TIMEOUT),
+                next,
+                args.known().orElse(_ -> true));
+    }
+
+    /**
+     * Returns a guard for an operation that makes a member unresponsive without changing its
+     * version.
+     */
+    public static RestartGuard forInterruption() {
+        return new RestartGuard(DEFAULT_QUORUM_TIMEOUT, Optional.empty(), _ -> true);
+    }
+
+    public GuardVerdict ask(HostAccess host, ClusterProbe look) throws Failure, InterruptedException {
+        Countdown countdown = new Countdown(quorumTimeout);
+        while (true) {
+            ClusterState state = look.now();
+            GuardVerdict verdict = QuorumGuard.judge(state, host.name());
+            if (!(verdict instanceof GuardVerdict.Denied denied)) {
+                return blocker(state, host.name()).orElse(verdict);
+            } else if (QuorumGuard.needsLeadershipTransfer(state, host.name())) {
+                return blocker(state, host.name()).orElseGet(() -> withLeadershipTransfer(denied));
+            } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
+                    || countdown.isOver()) {
+                return verdict;
+            }
+            host.reportProgress("waiting " + countdown + ": " + denied.why());
+            host.pause(RETRY_INTERVAL);
+        }
+    }
+
+    /**
+     * Adds a leadership transfer as the remedy: no earlier task may have done one, or leadership
+     * may have returned.
+     */
+    private GuardVerdict withLeadershipTransfer(GuardVerdict.Denied denied) {
+        return new GuardVerdict.Denied(
+                denied.reason(),
+                denied.why(),
+                denied.help(),
+                denied.seen(),
+                Optional.of(LeadershipTransfer.act(next)));
+    }
+
+    /** Returns a reason other than the quorum to deny the restart. */
+    private Optional<GuardVerdict> blocker(ClusterState state, String host) {
+        return incompatibleStorage(state, host).or(() -> newAlarm(state, host));
+    }
+
+    /**
+     * Denies the restart if the storage version is too new for the next binary, which happens when
+     * the downgrade has been cancelled. Members before 3.6 do not report a storage version.
+     */
+    private Optional<GuardVerdict> incompatibleStorage(ClusterState state, String host) {
+        Optional<MinorVersion> minor = next.map(MinorVersion::of);
+        return state.on(host)
+                .flatMap(self -> self.status().storage())
+                .flatMap(MinorVersion::parse)
+                .filter(storage -> minor.filter(n -> storage.compareTo(n) > 0).isPresent())
+                .map(storage ->
+                        new GuardVerdict.Denied(
+                                host
+                                        + " has storage version "
+                                        + storage
+                                        + ", on which etcd "
+                                        + minor.map(MinorVersion::toString).orElse("")
+                                        + " cannot start: the downgrade is no longer enabled",
+                                "to downgrade, run the playbook again from the start; to stay at "
+                                        + storage
+                                        + ": "
+                                        + storage.rollbackPlaybook(),
+                                ModuleCall.nothing()));
+    }
+
+    /**
+     * Denies the restart if an alarm was raised since the run began: the restart would not clear
+     * it, and would be blamed for it. A member that is down may still be started.
+     */
+    private Optional<GuardVerdict> newAlarm(ClusterState state, String host) {
+        List<ClusterProblem> found = ClusterHealthCheck.alarms(state, toleratedAlarms.negate());
+        return found.isEmpty() || state.on(host).isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new GuardVerdict.Denied(
+                                ClusterProblem.seen(found),
+                                ClusterProblem.help(found),
+                                ModuleCall.nothing()));
+    }
+}

@@ -1,0 +1,52 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import java.util.Optional;
+
+/**
+ * Whether a member needs a restart to pick up the binary and configuration on disk.
+ *
+ * @param oldBinary whether the running binary differs from the installed one, now or after earlier
+ *     planned acts
+ * @param oldConfig whether the configuration changed after the process started, now or after
+ *     earlier planned acts
+ * @param blocker why it must not be started with the files on disk
+ * @param started whether an earlier task of the plan starts or restarts it
+ */
+public record RestartNeed(
+        DiscoveredMember member,
+        boolean oldBinary,
+        boolean oldConfig,
+        Optional<HostProblem> blocker,
+        boolean started) {
+    RestartNeed(
+            DiscoveredMember member,
+            boolean oldProgram,
+            boolean oldConfig,
+            Optional<HostProblem> hindrance) {
+        this(member, oldProgram, oldConfig, hindrance, false);
+    }
+
+    public static RestartNeed of(DiscoveredMember member) {
+        return new RestartNeed(
+                member,
+                member.runsOldBinary(),
+                member.runsOldConfig(),
+                RestartBlockers.blocker(member));
+    }
+
+    /** Returns a copy with this blocker, unless there already is one. */
+    RestartNeed with(Optional<HostProblem> found) {
+        return new RestartNeed(member, oldBinary, oldConfig, blocker.or(() -> found), started);
+    }
+
+    boolean isUp() {
+        return started || member.isRunning();
+    }
+
+    public boolean isFresh() {
+        return isUp() && !oldBinary && !oldConfig;
+    }
+}

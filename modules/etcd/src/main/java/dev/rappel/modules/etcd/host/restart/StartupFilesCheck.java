@@ -1,0 +1,275 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.tls.KeyPairCheck;
+import dev.rappel.modules.tls.PemReader;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks the TLS files that a member loads at startup. A running member can hide broken ones,
+ * because it keeps its connections and the files that it has already loaded.
+ */
+public final class StartupFilesCheck {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final String PEER = "peer-";
+
+    /**
+     * The option prefix of the separate key pair for outgoing connections, available since 3.5
+     * (client/pkg/transport/listener.go, TLSInfo).
+     */
+    private static final String AS_CLIENT = "client-";
+
+    private static final String RENEWAL_HELP =
+            "restore the previous files and install the new ones with etcd-renew-certificates.yml, which rotates the CA in stages; or use a certificate issued by the CA that the running members trust";
+
+    private final HostAccess host;
+    private final MemberConfig config;
+    private final DiscoveredMember.RunningMember process;
+    private final List<HostProblem> found = new ArrayList<>();
+
+    private StartupFilesCheck(
+            HostAccess host, MemberConfig config, DiscoveredMember.RunningMember process) {
+        this.host = host;
+        this.config = config;
+        this.process = process;
+    }
+
+    /**
+     * Returns the reasons why a running member could not reconnect to its peers after a restart.
+     */
+    public static List<HostProblem> findings(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        Optional<DiscoveredMember.RunningMember> process = member.process();
+        Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
+        if (process.isEmpty() || config.isEmpty()) {
+            return List.of();
+        }
+        StartupFilesCheck files = new StartupFilesCheck(host, config.get(), process.get());
+        files.checkReadable();
+        var _ = files.pair("");
+        var _ = files.pair(AS_CLIENT);
+        var _ = files.certificates(files.read("trusted-ca-file"));
+        Optional<PeerHandshake> own = files.pair(PEER);
+        if (files.path(PEER + AS_CLIENT + "cert-file").isPresent()) {
+            own = files.pair(PEER + AS_CLIENT);
+        }
+        List<X509Certificate> trusted = files.validCas();
+        if (own.isPresent() && files.found.isEmpty()) {
+            files.checkHandshakes(own.get().trusting(trusted), connections);
+        }
+        return List.copyOf(files.found);
+    }
+
+    /** Finds the files that the member's user cannot open. */
+    private void checkReadable() throws Failure, InterruptedException {
+        List<Value> arguments = new ArrayList<>(List.of(new Value.Int(process.pid())));
+        Stream.of(
+                        "cert-file",
+                        "key-file",
+                        "trusted-ca-file",
+                        AS_CLIENT + "cert-file",
+                        AS_CLIENT + "key-file")
+                .flatMap(name -> Stream.of(name, PEER + name))
+                .flatMap(name -> path(name).stream())
+                .map(Value.Text::new)
+                .forEach(arguments::add);
+        if (arguments.size() == 1) {
+            return;
+        }
+        Script script =
+                Script.of(
+                                MemberDiscovery.text("closed.sh"),
+                                TIMEOUT,
+                                arguments.toArray(Value[]::new))
+                        .having(Script.Impact.NONE);
+        host.run(script)
+                .out()
+                .lines()
+                .map(path ->
+                        new HostProblem(
+                                path
+                                        + " cannot be read by the member's user: it would not"
+                                        + " start again",
+                                "check its owner and mode, and those of its parent directories"))
+                .forEach(found::add);
+    }
+
+    /**
+     * Loads and validates a certificate and its key; empty if they are not configured or unusable.
+     *
+     * @param prefix the prefix of the two options
+     */
+    private Optional<PeerHandshake> pair(String prefix) throws Failure, InterruptedException {
+        Optional<PemReader> cert = read(prefix + "cert-file");
+        List<X509Certificate> chain = certificates(cert);
+        if (prefix.startsWith(PEER) && !chain.isEmpty()) {
+            checkExpiry(cert.orElseThrow().name(), chain.getFirst());
+        }
+        Optional<PemReader> key = read(prefix + "key-file");
+        if (chain.isEmpty() || key.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            PrivateKey privateKey = key.get().privateKey();
+            if (KeyPairCheck.of(privateKey, chain.getFirst().getPublicKey())) {
+                return Optional.of(new PeerHandshake(chain, privateKey, List.of()));
+            }
+            found.add(
+                    new HostProblem(
+                            key.get().name()
+                                    + " is not the key of "
+                                    + cert.orElseThrow().name()
+                                    + ": etcd would not start with them",
+                            "install a matching certificate and key"));
+        } catch (Failure unusable) {
+            found.add(unusable(unusable));
+        }
+        return Optional.empty();
+    }
+
+    private void checkExpiry(String path, X509Certificate certificate) {
+        Instant end = certificate.getNotAfter().toInstant();
+        if (end.isBefore(Instant.now())) {
+            found.add(
+                    new HostProblem(
+                            path
+                                    + " expired on "
+                                    + end
+                                    + ": the other members would refuse it after a restart",
+                            "renew it; the member reloads it without a restart"));
+        }
+    }
+
+    private List<X509Certificate> certificates(Optional<PemReader> file) {
+        try {
+            return file.isEmpty() ? List.of() : file.get().certificates();
+        } catch (Failure unusable) {
+            found.add(unusable(unusable));
+            return List.of();
+        }
+    }
+
+    private static HostProblem unusable(Failure why) {
+        return new HostProblem(
+                why.getMessage() + "; etcd would not start with it",
+                why.help().isEmpty() ? "replace it with a valid one" : why.help());
+    }
+
+    /** Returns the peer CAs that have not expired. */
+    private List<X509Certificate> validCas() throws Failure, InterruptedException {
+        Optional<PemReader> file = read(PEER + "trusted-ca-file");
+        List<X509Certificate> all = certificates(file);
+        Instant now = Instant.now();
+        List<X509Certificate> valid =
+                all.stream().filter(c -> c.getNotAfter().toInstant().isAfter(now)).toList();
+        if (valid.isEmpty() && !all.isEmpty()) {
+            found.add(
+                    new HostProblem(
+                            "the CA in "
+                                    + file.orElseThrow().name()
+                                    + " expired on "
+                                    + all.getLast().getNotAfter().toInstant()
+                                    + ": after a restart the member would trust no peer",
+                            "replace it with etcd-renew-certificates.yml"));
+        }
+        return valid;
+    }
+
+    private void checkHandshakes(PeerHandshake handshake, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        for (ListedMember other : others(connections)) {
+            Optional<PeerHandshake.Refusal> refusal =
+                    handshake
+                            .with(host, other)
+                            .filter(result ->
+                                    result.cause() != PeerHandshake.Cause.CLOSED
+                                            || !bindsSourceAddress());
+            if (refusal.isPresent()) {
+                found.add(refused(other.name(), refusal.get()));
+                return;
+            }
+        }
+    }
+
+    /** Whether etcd connects from its advertised address, which the probe cannot imitate. */
+    private boolean bindsSourceAddress() {
+        return config.value("feature-gates")
+                .filter(gates -> gates.contains("SetMemberLocalAddr=true"))
+                .isPresent();
+    }
+
+    private HostProblem refused(String other, PeerHandshake.Refusal refusal) {
+        if (refusal.who() == PeerHandshake.Refused.THE_OTHER) {
+            return new HostProblem(
+                    "%s does not match the certificate of %s (%s): after a restart the two could not connect"
+                            .formatted(pathOrName(PEER + "trusted-ca-file"), other, refusal.why()),
+                    RENEWAL_HELP);
+        } else if (refusal.cause() == PeerHandshake.Cause.EXPIRED) {
+            // Neither this member's certificate nor the CA on its disk has expired.
+            return new HostProblem(
+                    other
+                            + " still has an expired CA in memory, and would reject this member after a restart",
+                    "once the renewed CA is on all hosts, restart etcd on all of them at once; clients will wait for a few seconds");
+        }
+        return new HostProblem(
+                "%s refuses %s (%s): the other members would refuse it after a restart"
+                        .formatted(other, pathOrName(PEER + "cert-file"), refusal.why()),
+                refusal.cause() == PeerHandshake.Cause.CLOSED
+                        ? "see the reason on "
+                                + other
+                                + ": journalctl -u etcd | grep 'rejected connection'"
+                        : RENEWAL_HELP);
+    }
+
+    /** Returns the member's peers; empty if it cannot be queried, which other checks report. */
+    private List<ListedMember> others(MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            long own = rpc.status().id();
+            return rpc.members().stream().filter(m -> m.id() != own).toList();
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return List.of();
+        }
+    }
+
+    private String pathOrName(String name) {
+        return path(name).orElse(name);
+    }
+
+    private Optional<PemReader> read(String name) throws Failure, InterruptedException {
+        Optional<String> path = path(name);
+        Optional<byte[]> text =
+                path.isEmpty() ? Optional.empty() : host.read(path.get(), MAX_FILE_BYTES);
+        return text.map(bytes -> new PemReader(path.orElseThrow(), bytes));
+    }
+
+    private Optional<String> path(String name) {
+        return config.value(name)
+                .filter(path -> !path.isEmpty() && RestartBlockers.isLiteral(path))
+                .map(process::absolute);
+    }
+}

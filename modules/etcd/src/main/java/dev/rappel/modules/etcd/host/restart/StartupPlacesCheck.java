@@ -1,0 +1,122 @@
+package dev.rappel.modules.etcd.host.restart;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Checks the WAL directory and the listen addresses that a member would use after a restart. A
+ * running member still uses those of its last start, even if the configuration has changed.
+ */
+public final class StartupPlacesCheck {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** Captures the IP address and port of a listen URL. IPv4-mapped IPv6 addresses are skipped. */
+    private static final Pattern ADDRESS =
+            Pattern.compile("https?://(\\[[0-9a-fA-F:]+]|[0-9.]+):(\\d+)");
+
+    private final DiscoveredMember member;
+    private final MemberConfig config;
+    private final DiscoveredMember.RunningMember process;
+
+    private StartupPlacesCheck(
+            DiscoveredMember member, MemberConfig config, DiscoveredMember.RunningMember process) {
+        this.member = member;
+        this.config = config;
+        this.process = process;
+    }
+
+    /**
+     * Returns the reasons why a running member would fail to restart, or restart without its WAL.
+     */
+    public static List<HostProblem> findings(HostAccess host, DiscoveredMember member)
+            throws Failure, InterruptedException {
+        Optional<DiscoveredMember.RunningMember> process = member.process();
+        Optional<MemberConfig> config =
+                RestartBlockers.minor(member)
+                        .map(member::config)
+                        .filter(known -> known.parseError().isEmpty());
+        return process.isEmpty() || config.isEmpty()
+                ? List.of()
+                : new StartupPlacesCheck(member, config.get(), process.get()).findings(host);
+    }
+
+    private List<HostProblem> findings(HostAccess host) throws Failure, InterruptedException {
+        String walDirectory = walDirectory().orElse("");
+        List<Value> arguments = new ArrayList<>();
+        arguments.add(new Value.Int(process.pid()));
+        arguments.add(new Value.Text(walDirectory));
+        Stream.of("client", "peer", "client-http", "metrics")
+                .flatMap(listener -> config.value("listen-" + listener + "-urls").stream())
+                .flatMap(urls -> ADDRESS.matcher(urls).results())
+                .forEach(url -> {
+                    arguments.add(new Value.Text(url.group(1).replaceAll("[\\[\\]]", "")));
+                    arguments.add(new Value.Text(url.group(2)));
+                });
+        Script script =
+                Script.of(
+                                MemberDiscovery.text("places.sh"),
+                                TIMEOUT,
+                                arguments.toArray(Value[]::new))
+                        .having(Script.Impact.NONE);
+        return host.run(script)
+                .out()
+                .lines()
+                .distinct()
+                .map(line -> problem(line.split(" ", 2), walDirectory))
+                .toList();
+    }
+
+    /** Returns the WAL directory of the next start; empty if it cannot be determined. */
+    private Optional<String> walDirectory() {
+        String configured = config.value("wal-dir").orElse("");
+        // A changed data directory is reported by another check.
+        return configured.isEmpty()
+                ? member.dataDirectory(process.dataDir(config::value))
+                        .filter(DiscoveredMember.DataDirectory::isOpen)
+                        .map(data -> data.path() + "/member/wal")
+                : Optional.of(configured).filter(RestartBlockers::isLiteral).map(process::absolute);
+    }
+
+    /**
+     * Converts a line of {@code places.sh}. Without its WAL, etcd bootstraps again even if the
+     * database exists (server/etcdserver/bootstrap.go, bootstrapCluster).
+     */
+    private static HostProblem problem(String[] fields, String walDirectory) {
+        return switch (fields[0]) {
+            case "log" ->
+                    new HostProblem(
+                            "the member's WAL is in "
+                                    + fields[1]
+                                    + ", but it would restart without it, in "
+                                    + walDirectory,
+                            "set its wal-dir to "
+                                    + fields[1]
+                                    + "; to move the WAL, stop the member first");
+            case "absent" -> unbindable(fields[1] + ", which is not an address of this host");
+            default ->
+                    unbindable(
+                            "port "
+                                    + fields[1].replaceFirst(" ", ", where ")
+                                    + " is already listening");
+        };
+    }
+
+    private static HostProblem unbindable(String where) {
+        return new HostProblem(
+                "the member is configured to listen on " + where + ": it would not start again",
+                "correct its listen-…-urls");
+    }
+}

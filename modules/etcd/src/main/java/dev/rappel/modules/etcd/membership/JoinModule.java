@@ -1,0 +1,285 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileDigest;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
+import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Adds a host to the cluster as a voting member. */
+public final class JoinModule implements Module<JoinArguments, JoinModule.State> {
+    /**
+     * @param left the acts that remain until the host runs a voter
+     * @param refusal why the host cannot join
+     * @param warnings warnings about the state of the cluster after the play
+     */
+    public record State(List<Act> left, Optional<Failure> refusal, List<String> warnings) {
+        private static final State DONE = new State(List.of(), Optional.empty(), List.of());
+
+        public State {
+            left = List.copyOf(left);
+            warnings = List.copyOf(warnings);
+        }
+    }
+
+    public static final ModuleSpec<JoinArguments> SPEC =
+            ModuleSpec.of(
+                    "etcd.join",
+                    JoinArguments.class,
+                    """
+                    Adds the host to the cluster as a voting member. A host without a member gets the binary, \
+                    unit and options of a healthy member, with its own names and addresses. The new member joins \
+                    as a learner with an empty data directory, and is promoted once it has caught up. \
+                    Certificates and keys come from a directory that you provide.\
+                    """,
+                    """
+                    - name: Add the new host to the cluster
+                      etcd.join:
+                        certificates: certificates
+                      become: true
+                    """);
+
+    /** etcd rejects membership changes until all members have been connected for 5 seconds. */
+    private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final long MAX_BINARY_SIZE = 256 << 20;
+
+    private final MemberDiscovery discovery;
+    private final MemberRestartModule start;
+
+    /**
+     * @param discovery finds the binaries and configuration of members
+     * @param start starts the new member
+     */
+    public JoinModule(MemberDiscovery discovery, MemberRestartModule start) {
+        this.discovery = discovery;
+        this.start = start;
+    }
+
+    @Override
+    public ModuleSpec<JoinArguments> spec() {
+        return SPEC;
+    }
+
+    private static MemberAccessByHost connections(ModuleCall<JoinArguments> call) {
+        return MemberAccessByHost.of(call, JoinArguments::access);
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<JoinArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            ClusterState cluster = ClusterQuery.at(host, connections(call));
+            Optional<MemberReport.Answered> own = cluster.on(host.name());
+            try {
+                List<String> warnings = List.of();
+                // The first host reports for the whole play.
+                if (host.partitionHosts().getFirst().name().equals(host.name())) {
+                    MembersToRemove leaving = leaving(host, call, cluster);
+                    UnreachableHostsCheck.check(host.unreachableHosts(), leaving);
+                    warnings = warnings(leaving);
+                }
+                boolean voter = own.filter(a -> !a.status().learner()).isPresent();
+                return new State(
+                        voter ? List.of() : left(host, call, cluster, own),
+                        Optional.empty(),
+                        warnings);
+            } catch (Failure refused) {
+                if (refused.kind() == Failure.Kind.UNREACHABLE) {
+                    throw refused;
+                }
+                // No earlier task can lift this refusal: the planner already skips the causes that
+                // they remove.
+                return new State(List.of(), Optional.of(refused), List.of());
+            }
+        });
+    }
+
+    private static List<String> warnings(MembersToRemove leaving) {
+        List<String> warnings = new ArrayList<>();
+        if (leaving.stayingHosts() == 2
+                && leaving.cluster().voters().stream()
+                                .filter(m -> !leaving.listed().contains(m))
+                                .count()
+                        <= 2) {
+            warnings.add(
+                    "this leaves two voters, and the cluster stops if either fails; add a third host to the play");
+        }
+        JoinVersions.mixedVersions(leaving.cluster()).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private static MembersToRemove leaving(
+            HostAccess host, ModuleCall<JoinArguments> call, ClusterState cluster)
+            throws Failure, InterruptedException {
+        return MembersToRemove.find(
+                RemovalArguments.names(call.args().leaving()),
+                cluster,
+                LearnerHosts.find(host, cluster, name -> call.on(name).address()));
+    }
+
+    private List<Act> left(
+            HostAccess host,
+            ModuleCall<JoinArguments> call,
+            ClusterState cluster,
+            Optional<MemberReport.Answered> own)
+            throws Failure, InterruptedException {
+        MembersToRemove leaving = leaving(host, call, cluster);
+        if (own.isEmpty()) {
+            return new JoinPlanner(host, call, discovery, cluster, leaving).acts();
+        }
+        return cluster.listed().stream()
+                .filter(m -> m.id() == own.get().status().id() && !leaving.listed().contains(m))
+                .map(m -> JoinStep.Promote.act(m.name(), m.peerUrls()))
+                .toList();
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<JoinArguments> call) {
+        if (state.refusal.isPresent()) {
+            return new Change.Blocked<>(
+                    state.refusal.get().getMessage(), state.refusal.get().help());
+        }
+        return state.left.isEmpty()
+                ? new Change.None<>()
+                : new Change.Some<>(state.left, State.DONE, Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<JoinArguments> call, Act act)
+            throws Failure, InterruptedException {
+        StepRunner.run(host, act.subject() + " was not changed", act.steps());
+        Optional<JoinStep> step = act.effects(JoinStep.class).findFirst();
+        if (step.isPresent()) {
+            MembershipChange change = new MembershipChange(host, connections(call));
+            switch (step.get()) {
+                case JoinStep.CopyFile file -> copy(host, file);
+                case JoinStep.CancelDowngrade() ->
+                        JoinVersions.cancelDowngrade(
+                                host, connections(call), call.args().timeout());
+                case JoinStep.Add(List<String> urls) ->
+                        change.until(
+                                list -> list.stream().anyMatch(m -> m.peerUrls().equals(urls)),
+                                MEMBERSHIP_TIMEOUT,
+                                member -> member.addLearner(urls));
+                case JoinStep.Start() -> {
+                    DiscoveredMember member = discovery.on(host, call.args().access().unit());
+                    long data = data(host, connections(call));
+                    start.start(
+                            host, JoinArguments.start(call, data, MemberTimeouts.toStart(member)));
+                }
+                case JoinStep.Promote(List<String> urls) -> {
+                    // A learner that can only dial out catches up too, but must not get a vote.
+                    PeerConnections.all(
+                                    host,
+                                    connections(call),
+                                    ClusterQuery.at(host, connections(call)))
+                            .verify(host, call.args().deadline().orElse(MEMBERSHIP_TIMEOUT));
+                    change.until(
+                            list -> learner(list, urls).isEmpty(),
+                            call.args().timeout(),
+                            member -> promote(member, urls));
+                }
+            }
+        }
+        return ModuleCall.nothing();
+    }
+
+    /** The size of the largest database. */
+    private static long data(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return ClusterQuery.at(host, connections).answered().stream()
+                .mapToLong(a -> a.status().dbSize())
+                .max()
+                .orElse(0);
+    }
+
+    private static void promote(EtcdClient member, List<String> peerUrls)
+            throws Failure, InterruptedException {
+        Optional<ListedMember> learner = learner(member.members(), peerUrls);
+        if (learner.isPresent()) {
+            member.promote(learner.get().id());
+        }
+    }
+
+    private static Optional<ListedMember> learner(List<ListedMember> list, List<String> peerUrls) {
+        return list.stream().filter(m -> m.learner() && m.peerUrls().equals(peerUrls)).findFirst();
+    }
+
+    /** Copies through the controller, so that hosts need no SSH access to each other. */
+    private static void copy(HostAccess host, JoinStep.CopyFile copy)
+            throws Failure, InterruptedException {
+        String from = copy.host();
+        String path = copy.from();
+        HostAccess source =
+                host.partitionHosts().stream()
+                        .filter(h -> h.name().equals(from))
+                        .findFirst()
+                        .orElseThrow();
+        try {
+            Path file = Files.createTempFile("etcd", "");
+            try {
+                Files.write(file, source.read(path, MAX_BINARY_SIZE).orElseThrow());
+                FileContent content =
+                        new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
+                host.upload(
+                        new Upload(
+                                content,
+                                copy.to(),
+                                copy.rights().mode(),
+                                Optional.of(copy.rights().owner())));
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, path + " was not copied from " + from)
+                    .why(String.valueOf(e.getMessage()))
+                    .cause(e);
+        }
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<JoinArguments> call, Change.Some<State> change) {
+        return new Undo.Impossible(
+                "the member is not promoted until it serves, and a rerun resumes the join");
+    }
+
+    @Override
+    public Optional<Message> message(State state, ModuleCall<JoinArguments> call) {
+        return state.warnings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Message(new Value.Text(String.join("\n", state.warnings)), 0));
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<JoinArguments> call) {
+        return ModuleCall.nothing();
+    }
+}

@@ -1,0 +1,378 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.options.ConfigValidator;
+import dev.rappel.modules.etcd.rpc.DowngradeStatus;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.modules.tls.PemReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Plans the join of a host, using a healthy member as the template. Skips the steps that an earlier
+ * run completed.
+ *
+ * @param cluster the current cluster state
+ * @param leaving the members to be removed
+ */
+record JoinPlanner(
+        HostAccess host,
+        ModuleCall<JoinArguments> call,
+        MemberDiscovery discovery,
+        ClusterState cluster,
+        MembersToRemove leaving) {
+
+    /**
+     * Returns the acts in order; none if the host's member is being removed.
+     *
+     * @throws Failure of kind REFUSED if the host cannot join
+     */
+    List<Act> acts() throws Failure, InterruptedException {
+        DiscoveredMember newHost = discover(host);
+        if (leaving.concern(host.name(), newHost)) {
+            return List.of();
+        }
+        MemberReport.Answered template =
+                JoinVersions.template(cluster)
+                        .orElseThrow(() ->
+                                refused(
+                                        "no healthy member has a configuration to copy",
+                                        "start the members first"));
+        HostAccess source =
+                host.partitionHosts().stream()
+                        .filter(h -> h.name().equals(template.host()))
+                        .findFirst()
+                        .orElseThrow();
+        ListedMember listed =
+                cluster.listed().stream()
+                        .filter(m -> m.id() == template.status().id())
+                        .findFirst()
+                        .orElseThrow();
+        DiscoveredMember member = discover(source);
+        checkAddresses(remainingMembers());
+        MinorVersion minor = minor(member, newHost);
+        MemberConfig config = member.config(minor);
+        checkVersion(template, minor);
+        NewMemberAddresses addresses = new NewMemberAddresses(host, source, call.args().address());
+        List<String> learnerUrls =
+                remainingMembers().stream()
+                        .filter(m -> host.name().equals(leaving.learnerHosts().get(m.id())))
+                        .findFirst()
+                        .map(ListedMember::peerUrls)
+                        .orElse(List.of());
+        NameAndAddressMapping own =
+                addresses.map(
+                        names(listed, source.name(), member.node(), newHost.node()),
+                        config,
+                        listed.peerUrls(),
+                        learnerUrls);
+        String name = own.name(listed.name());
+        List<String> peerUrls = listed.peerUrls().stream().map(own::urls).toList();
+        Optional<ListedMember> existingLearner =
+                remainingMembers().stream().filter(m -> m.peerUrls().equals(peerUrls)).findFirst();
+        checkMembers(name, existingLearner);
+        addresses.checkResolves(remainingMembers());
+        boolean cancel =
+                JoinVersions.mustCancelDowngrade(
+                        cluster, remainingMembers().stream().filter(m -> !m.learner()).count());
+        ReferencedFiles references =
+                new ReferencedFiles(
+                        config,
+                        member.process().map(DiscoveredMember.RunningMember::workingDirectory).orElse("/"));
+        List<Act> acts = new ArrayList<>();
+        if (existingLearner.isEmpty()) {
+            clearHost(newHost, references, own).ifPresent(acts::add);
+        }
+        NewMemberConfig written =
+                NewMemberConfig.derive(config, minor, own, initialCluster(name, peerUrls));
+        NewMemberSetup copy =
+                new NewMemberSetup(
+                        source,
+                        host,
+                        member,
+                        references,
+                        own,
+                        new LocalCertificateDirectory(call.args().certificates()));
+        acts.addAll(copy.acts(written));
+        checkConfig(source, member, written, minor);
+        checkCertificate(references, copy, peerUrls);
+        if (cancel) {
+            acts.add(JoinStep.CancelDowngrade.act());
+        }
+        if (existingLearner.isEmpty()) {
+            acts.add(JoinStep.Add.act(name, peerUrls));
+        }
+        acts.add(JoinStep.Start.act(member.unit(), copy.paths()));
+        acts.add(JoinStep.Promote.act(name, peerUrls));
+        return acts;
+    }
+
+    /** The members that remain in the cluster when the new one joins. */
+    private List<ListedMember> remainingMembers() {
+        List<ListedMember> lost = leaving.lost();
+        return cluster.listed().stream().filter(m -> !lost.contains(m)).toList();
+    }
+
+    private DiscoveredMember discover(HostAccess at) throws Failure, InterruptedException {
+        String unit = call.on(at.name()).access().unit();
+        return discovery.on(at, unit);
+    }
+
+    private MinorVersion minor(DiscoveredMember member, DiscoveredMember newHost) throws Failure {
+        if (!member.arch().equals(newHost.arch())) {
+            throw refused(
+                    "the other members' binaries are built for %s, but the host is %s"
+                            .formatted(member.arch(), newHost.arch()),
+                    "use hosts of one architecture");
+        }
+        return member.installed()
+                .map(MinorVersion::of)
+                .filter(m -> ConfigTranslator.supports(m, m))
+                .orElseThrow(() ->
+                        refused(
+                                "cannot determine the version of the other members",
+                                "check their binary: systemctl cat " + member.unit()));
+    }
+
+    /**
+     * Checks that members are reachable from other hosts. A member bootstrapped without a peer URL
+     * advertises {@code localhost}, which only works for a single-member cluster.
+     */
+    static void checkAddresses(List<ListedMember> members) throws Failure {
+        for (ListedMember member : members) {
+            // Peers try each URL in turn (server/etcdserver/api/rafthttp/urlpick.go).
+            if (member.peerUrls().stream().allMatch(Endpoint::isLocalUrl)) {
+                throw refused(
+                        "other members cannot reach %s at %s"
+                                .formatted(
+                                        MembersToRemove.name(member),
+                                        String.join(", ", member.peerUrls())),
+                        "set its listen-peer-urls and initial-advertise-peer-urls to a reachable address, restart it, then: etcdctl member update "
+                                + MemberStatus.hex(member.id())
+                                + " --peer-urls=URL");
+            }
+        }
+    }
+
+    /** etcd refuses to add a member while another is down. */
+    private void checkMembers(String name, Optional<ListedMember> existingLearner) throws Failure {
+        for (ListedMember other : remainingMembers()) {
+            boolean itself = existingLearner.equals(Optional.of(other));
+            String learnerHost = leaving.learnerHosts().get(other.id());
+            if (learnerHost != null && !itself) {
+                checkJoinsEarlier(other, learnerHost);
+            } else if (MembersToRemove.isUnavailable(other, cluster) && !(itself && other.learner())) {
+                throw refused(
+                        "member %s is not serving on any host of this play, and no member can join while one is down"
+                                .formatted(MembersToRemove.names(List.of(other))),
+                        "start it, or add its host to the play; if it is permanently lost: -e etcd_remove="
+                                + MembersToRemove.name(other));
+            } else if (!itself && other.name().equals(name)) {
+                throw refused(
+                        "another member is already named " + name,
+                        "rename the host, or remove that member: -e etcd_remove=" + name);
+            }
+        }
+    }
+
+    /** Another unfinished join is no obstacle if this run completes it first. */
+    private void checkJoinsEarlier(ListedMember learner, String learnerHost) throws Failure {
+        List<String> order = host.partitionHosts().stream().map(HostAccess::name).toList();
+        if (learnerHost.equals(host.name())) {
+            throw refused(
+                    "an earlier run added this host as a learner at another address: "
+                            + String.join(",", learner.peerUrls()),
+                    "use that address, or abandon that join: -e etcd_remove=" + learnerHost);
+        } else if (order.indexOf(learnerHost) > order.indexOf(host.name())) {
+            throw refused(
+                    learnerHost + " has not finished joining",
+                    "finish that first: -l 'all:!%s'".formatted(host.name()));
+        }
+    }
+
+    private void checkVersion(MemberReport.Answered template, MinorVersion installed)
+            throws Failure, InterruptedException {
+        if (MinorVersion.parse(template.status().version())
+                .filter(running -> installed.compareTo(running) < 0)
+                .isPresent()) {
+            throw refused(
+                    "%s runs %s, but its binary on disk is already %s"
+                            .formatted(template.host(), template.status().version(), installed),
+                    "restore the running version's binary and configuration on that host: the new member is copied from it");
+        }
+        if (PendingDowngradeProbe.pending(
+                        host, MemberAccessByHost.of(call, JoinArguments::access), cluster)
+                == DowngradeStatus.ON) {
+            throw refused(
+                    "a downgrade is enabled, and no member can join until it has ended",
+                    PendingDowngradeProbe.CANCEL_HELP);
+        }
+    }
+
+    private static void checkConfig(
+            HostAccess source, DiscoveredMember member, NewMemberConfig written, MinorVersion minor)
+            throws Failure, InterruptedException {
+        String binary = Objects.requireNonNull(member.programs().get("etcd")).path();
+        Optional<String> problem =
+                ConfigValidator.problem(source, binary, written.config(), minor, written.flags());
+        if (problem.isPresent()) {
+            throw refused(
+                    "the new member would not start: " + problem.get(),
+                    "correct the configuration on %s, from which it is copied"
+                            .formatted(source.name()));
+        }
+    }
+
+    private void checkCertificate(
+            ReferencedFiles references, NewMemberSetup copy, List<String> peerUrls)
+            throws Failure, InterruptedException {
+        Optional<PeerCertificateCheck> shown = certificate("peer-", references, copy);
+        if (shown.isPresent()) {
+            shown.get().checkIncoming(peerUrls);
+        }
+        // Since 3.5 a member may use a separate client certificate for outgoing peer connections.
+        Optional<PeerCertificateCheck> own =
+                certificate("peer-client-", references, copy).or(() -> shown);
+        if (own.isPresent()) {
+            own.get().checkOutgoing(peerUrls, remainingMembers());
+        }
+    }
+
+    /**
+     * @param prefix the prefix of the certificate and key options
+     */
+    private Optional<PeerCertificateCheck> certificate(
+            String prefix, ReferencedFiles references, NewMemberSetup copy)
+            throws Failure, InterruptedException {
+        Optional<PemReader> shown = pem(prefix + "cert-file", references, copy);
+        Optional<PemReader> key = pem(prefix + "key-file", references, copy);
+        return shown.isEmpty() || key.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new PeerCertificateCheck(
+                                host,
+                                shown.get(),
+                                key.get(),
+                                pem("peer-trusted-ca-file", references, copy)));
+    }
+
+    private static Optional<PemReader> pem(
+            String option, ReferencedFiles references, NewMemberSetup copy)
+            throws Failure, InterruptedException {
+        Optional<String> path = references.path(option);
+        return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
+    }
+
+    /**
+     * Checks that the host has no other member or leftover data, which would keep the new member
+     * from starting.
+     *
+     * @return the act that retires the package's default member, if one runs
+     */
+    private Optional<Act> clearHost(
+            DiscoveredMember newHost, ReferencedFiles references, NameAndAddressMapping own)
+            throws Failure, InterruptedException {
+        Optional<String> defaultData = defaultMemberData(newHost);
+        String script = ScriptFactory.text(JoinPlanner.class, "holds.sh");
+        String data =
+                references
+                        .dataDir()
+                        .map(own::path)
+                        .map(path -> path.replaceFirst("/+$", ""))
+                        .filter(path -> !defaultData.equals(Optional.of(path)))
+                        .orElse("");
+        String wal = references.path("wal-dir").map(own::path).orElse("");
+        List<String> held =
+                host.run(ScriptFactory.reading(script, data, wal)).out().lines().toList();
+        if (!held.isEmpty()) {
+            throw refused(
+                    "found data of an earlier member in " + String.join(" and ", held),
+                    "move it aside with -e etcd_remove=%s, then run again without that option"
+                            .formatted(host.name()));
+        } else if (defaultData.isEmpty() && newHost.process().isPresent()) {
+            throw refused(
+                    "%s already runs an etcd that is not a member of this cluster"
+                            .formatted(newHost.unit()),
+                    "stop it and move its data aside with -e etcd_remove=%s, then run again without that option"
+                            .formatted(host.name()));
+        }
+        return defaultData.map(directory ->
+                Act.quiet(
+                        Act.Kind.REMOVE,
+                        "default member",
+                        "empty and alone on localhost: stopped; its data is kept in "
+                                + directory
+                                + "/member.removed-DATE",
+                        ScriptFactory.step(
+                                ScriptFactory.text(JoinPlanner.class, "aside.sh"),
+                                newHost.unit(),
+                                directory,
+                                "")));
+    }
+
+    private Optional<String> defaultMemberData(DiscoveredMember newHost)
+            throws Failure, InterruptedException {
+        boolean runsDefault =
+                newHost.process().isPresent()
+                        && ClusterQuery.runsEmptyDefaultMember(
+                                host, MemberAccessByHost.of(call, JoinArguments::access));
+        return newHost.data().stream()
+                .filter(directory -> runsDefault && directory.isOpen())
+                .findFirst()
+                .map(directory -> directory.path().replaceFirst("/+$", ""));
+    }
+
+    private String initialCluster(String name, List<String> peerUrls) {
+        Stream<String> others =
+                remainingMembers().stream()
+                        .filter(m -> !m.peerUrls().equals(peerUrls))
+                        .flatMap(m ->
+                                m.peerUrls().stream()
+                                        .map(url -> MembersToRemove.name(m) + "=" + url));
+        return Stream.concat(others, peerUrls.stream().map(url -> name + "=" + url))
+                .collect(Collectors.joining(","));
+    }
+
+    /** Maps the names of the source's member, inventory host and node to those of the new one. */
+    private SequencedMap<String, String> names(
+            ListedMember listed, String source, String from, String to) {
+        Map<String, String> names = new HashMap<>();
+        names.put(source, host.name());
+        names.put(shortName(from), shortName(to));
+        names.put(from, to);
+        names.putIfAbsent(listed.name(), host.name());
+        return NameAndAddressMapping.longestFirst(names);
+    }
+
+    private static String shortName(String node) {
+        return node.contains(".") ? node.substring(0, node.indexOf('.')) : node;
+    }
+
+    private static Failure refused(String why, String help) {
+        return Failure.of(Failure.Kind.REFUSED, why).help(help);
+    }
+}

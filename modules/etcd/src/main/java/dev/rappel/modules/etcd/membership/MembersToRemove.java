@@ -1,0 +1,133 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The members that the operator asked to remove, resolved against the current cluster.
+ *
+ * @param names the names as given
+ * @param listed those still in the member list
+ * @param learnerHosts the hosts of learners that do not serve, by member id
+ */
+record MembersToRemove(
+        List<String> names,
+        List<ListedMember> listed,
+        ClusterState cluster,
+        Map<Long, String> learnerHosts) {
+    MembersToRemove {
+        names = List.copyOf(names);
+        listed = List.copyOf(listed);
+        learnerHosts = Map.copyOf(learnerHosts);
+    }
+
+    /**
+     * Resolves names to members; pure.
+     *
+     * @param names member names, host names or member ids
+     * @throws Failure of kind REFUSED if a name is ambiguous
+     */
+    static MembersToRemove find(
+            List<String> names, ClusterState cluster, Map<Long, String> learnerHosts)
+            throws Failure {
+        List<ListedMember> found = new ArrayList<>();
+        Optional<String> unknown = Optional.empty();
+        for (String name : names) {
+            Optional<Long> onHost = cluster.on(name).map(a -> a.status().id());
+            List<ListedMember> matches =
+                    cluster.listed().stream()
+                            .filter(m ->
+                                    m.name().equals(name)
+                                            || MemberStatus.hex(m.id()).equals(name)
+                                            || name.equals(learnerHosts.get(m.id()))
+                                            || onHost.equals(Optional.of(m.id())))
+                            .toList();
+            if (matches.size() > 1) {
+                throw Failure.of(Failure.Kind.REFUSED, "two members are named " + name)
+                        .why(names(matches))
+                        .help(
+                                "specify the member id: -e etcd_remove="
+                                        + MemberStatus.hex(matches.getFirst().id()));
+            }
+            found.addAll(matches);
+            unknown = matches.isEmpty() ? Optional.of(name) : unknown;
+        }
+        // An unknown name is either an already removed member or a typo.
+        List<ListedMember> silent =
+                cluster.listed().stream()
+                        .filter(m -> isUnavailable(m, cluster) && !found.contains(m))
+                        .filter(m -> !learnerHosts.containsKey(m.id()))
+                        .toList();
+        if (unknown.isPresent() && !silent.isEmpty()) {
+            throw Failure.of(Failure.Kind.REFUSED, "no member is named " + unknown.get())
+                    .why("not serving: " + names(silent))
+                    .help(
+                            "use the name from the member list: -e etcd_remove="
+                                    + name(silent.getFirst()));
+        }
+        return new MembersToRemove(names, found, cluster, learnerHosts);
+    }
+
+    /** Whether a member is down or has lost its leader; a merely slow member does not count. */
+    static boolean isUnavailable(ListedMember member, ClusterState cluster) {
+        return cluster.byId(member.id()).filter(a -> a.status().leader() != 0).isEmpty();
+    }
+
+    /** The members that do not serve: they leave before others join. */
+    List<ListedMember> lost() {
+        return listed.stream().filter(m -> isUnavailable(m, cluster)).toList();
+    }
+
+    /** The member to remove on a host, if any. */
+    Optional<ListedMember> on(String host) {
+        return cluster.on(host)
+                .flatMap(a -> listed.stream().filter(m -> m.id() == a.status().id()).findFirst());
+    }
+
+    /** Whether a host belongs to a member to remove, which may have left already. */
+    boolean concern(String host) {
+        return on(host).isPresent() || (cluster.on(host).isEmpty() && names.contains(host));
+    }
+
+    /**
+     * Like {@link #concern(String)}, but also matches a host whose name differs from its member's.
+     *
+     * @param discovered the member discovered on the host, whose configuration keeps its name after
+     *     removal
+     */
+    boolean concern(String host, DiscoveredMember discovered) {
+        return concern(host)
+                || (cluster.on(host).isEmpty()
+                        && discovered.isUnit()
+                        && discovered.option("name").filter(names::contains).isPresent());
+    }
+
+    /** The number of hosts in the play that keep or get a member. */
+    long stayingHosts() {
+        return cluster.reports().stream().filter(report -> !concern(report.host())).count();
+    }
+
+    /** The member's name, or its id if it has no name yet. */
+    static String name(ListedMember member) {
+        return member.name().isEmpty() ? MemberStatus.hex(member.id()) : member.name();
+    }
+
+    /** Formats members for messages, each with its id. */
+    static String names(List<ListedMember> members) {
+        return members.stream()
+                .map(m ->
+                        (m.name().isEmpty() ? "not yet started" : m.name())
+                                + " ("
+                                + MemberStatus.hex(m.id())
+                                + ")")
+                .collect(Collectors.joining(", "));
+    }
+}

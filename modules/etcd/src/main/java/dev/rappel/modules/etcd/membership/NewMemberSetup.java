@@ -1,0 +1,421 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
+import dev.rappel.modules.tls.PemReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Replicates a healthy member's setup on a new host: user, directories, configuration, certificates
+ * and binaries. Skips whatever already exists.
+ */
+final class NewMemberSetup {
+    private static final long MAX_FILE_SIZE = 16 << 20;
+
+    private final HostAccess source;
+    private final HostAccess host;
+    private final DiscoveredMember member;
+    private final ReferencedFiles references;
+    private final NameAndAddressMapping mapping;
+    private final LocalCertificateDirectory certificates;
+    private final SequencedMap<String, NewFile> files = new LinkedHashMap<>();
+
+    /** Files that are not text, each with its path on the source and its SHA-256. */
+    private final SequencedMap<String, BinaryFile> binaryFiles = new LinkedHashMap<>();
+
+    private record BinaryFile(String like, String sha256) {}
+
+    /** The directories to create, each mapped to the source directory whose permissions it gets. */
+    private final SequencedMap<String, String> directories = new TreeMap<>();
+
+    /** The symbolic links through which the member refers to files, mapped to their targets. */
+    private final SequencedMap<String, String> links = new LinkedHashMap<>();
+
+    /** Certificates and keys that were not provided, each mapped to its expected local path. */
+    private final SequencedMap<String, String> notGiven = new LinkedHashMap<>();
+
+    /**
+     * A file to create on the new member.
+     *
+     * @param like the source file whose permissions it gets
+     * @param text the content to show in a diff
+     * @param changed whether the content differs from the source's
+     */
+    private record NewFile(
+            String like, FileContent content, Optional<Value> text, boolean changed) {
+        NewFile(String like, FileContent content) {
+            this(like, content, Optional.empty(), false);
+        }
+    }
+
+    /**
+     * @param source the host of the healthy member
+     * @param host the new host
+     * @param member the healthy member
+     * @param references the files that its options refer to
+     */
+    NewMemberSetup(
+            HostAccess source,
+            HostAccess host,
+            DiscoveredMember member,
+            ReferencedFiles references,
+            NameAndAddressMapping mapping,
+            LocalCertificateDirectory certificates) {
+        this.source = source;
+        this.host = host;
+        this.member = member;
+        this.references = references;
+        this.mapping = mapping;
+        this.certificates = certificates;
+    }
+
+    /**
+     * Returns the remaining acts.
+     *
+     * @param written the configuration with the new member's own values
+     * @throws Failure of kind REFUSED if certificates are missing
+     */
+    List<Act> acts(NewMemberConfig written) throws Failure, InterruptedException {
+        addConfiguration(written);
+        addReferencedFiles();
+        addDirectories();
+        return differences();
+    }
+
+    /** Reads the new member's counterpart of a PEM file on the source; empty if there is none. */
+    Optional<PemReader> pem(String like) throws Failure, InterruptedException {
+        String path = files.containsKey(like) ? like : mapping.path(like);
+        NewFile file = files.get(path);
+        try {
+            return switch (file == null ? null : file.content()) {
+                case FileContent.Local(Path local, var _, var _) ->
+                        Optional.of(new PemReader(local.toString(), Files.readAllBytes(local)));
+                case FileContent.Inline(Value.Text(String text), var _, var _) ->
+                        Optional.of(new PemReader(path, text));
+                case null, default ->
+                        host.read(path, MAX_FILE_SIZE).map(bytes -> new PemReader(path, bytes));
+            };
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + path)
+                    .why(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * The paths of the configuration and certificate files; valid after {@link #acts} was called.
+     */
+    Set<String> paths() {
+        Set<String> paths = new LinkedHashSet<>(files.keySet());
+        paths.addAll(binaryFiles.keySet());
+        return paths;
+    }
+
+    private void addConfiguration(NewMemberConfig written) throws Failure, InterruptedException {
+        Map<String, String> texts = new LinkedHashMap<>(written.files());
+        for (FoundText found : member.texts()) {
+            String changed = texts.remove(found.path());
+            switch (found.role()) {
+                case LINK -> links.put(found.path(), found.text());
+                case SCRIPT, TRUSTED ->
+                        addCopy(
+                                found.path(),
+                                found.path(),
+                                false); // discovery does not read their content
+                case MANIFEST ->
+                        throw Failure.of(
+                                        Failure.Kind.REFUSED,
+                                        "the member on "
+                                                + source.name()
+                                                + " is managed by kubeadm, which must add new members")
+                                .help("run kubeadm join --control-plane on " + host.name());
+                case UNIT, ENVIRONMENT, CONFIG ->
+                        addText(
+                                found.path(),
+                                changed == null ? found.text() : changed,
+                                changed != null);
+            }
+        }
+        texts.forEach((path, text) -> addText(path, text, true));
+    }
+
+    private void addText(String path, String text, boolean changed) {
+        Value value = ConfigFileInstaller.text(text);
+        files.put(
+                path, new NewFile(path, FileContent.Inline.of(value), Optional.of(value), changed));
+    }
+
+    /** Copies a file byte for byte, unless the operator has provided one for the new host. */
+    private void addCopy(String like, String path, boolean secret)
+            throws Failure, InterruptedException {
+        if (paths().contains(path)) {
+            return;
+        }
+        Optional<Path> given = certificates.find(host.name(), path);
+        if (given.isPresent()) {
+            files.put(path, new NewFile(like, LocalCertificateDirectory.content(given.get())));
+            return;
+        }
+        byte[] bytes =
+                source.read(like, MAX_FILE_SIZE)
+                        .orElseThrow(() ->
+                                Failure.of(
+                                        Failure.Kind.FAILED,
+                                        "cannot find " + like + " on " + source.name()));
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(0) < 0 && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
+            Value value = new Value.Text(text);
+            files.put(
+                    path,
+                    new NewFile(
+                            like, FileContent.Inline.of(secret ? new Value.Secret(value) : value)));
+        } else {
+            binaryFiles.put(path, new BinaryFile(like, Sha256.of(bytes)));
+        }
+    }
+
+    private void addReferencedFiles() throws Failure, InterruptedException {
+        for (String path : references.trust()) {
+            addCopy(path, mapping.path(path), false);
+        }
+        for (String path : references.tokenKeys()) {
+            if (!references.identity().contains(path) || !mapping.path(path).equals(path)) {
+                addCopy(path, path, true);
+            }
+        }
+        for (String path : references.identity()) {
+            String now = mapping.path(path);
+            if (files.containsKey(now)) {
+                continue;
+            }
+            // A file with the source's name at the top of the directory is the source's own.
+            Optional<Path> given =
+                    certificates
+                            .find(host.name(), now)
+                            .or(() -> certificates.findOwn(host.name(), path));
+            if (given.isPresent()) {
+                files.put(now, new NewFile(path, LocalCertificateDirectory.content(given.get())));
+            } else {
+                notGiven.put(now, certificates.expectedPath(host.name(), now));
+            }
+        }
+    }
+
+    private void addDirectories() {
+        Stream.of(references.dataDir(), references.path("wal-dir"))
+                .flatMap(Optional::stream)
+                .forEach(path -> directories.put(mapping.path(path), path));
+        String working = member.property("WorkingDirectory").replaceFirst("^[!-]", "");
+        if (working.startsWith("/") && working.length() > 1) {
+            directories.put(working, working);
+        }
+        links.keySet().removeIf(name -> !name.startsWith("/") || paths().contains(name));
+        SequencedSet<String> within = new LinkedHashSet<>(directories.keySet());
+        within.addAll(paths());
+        within.addAll(references.logs());
+        within.addAll(links.keySet());
+        for (String path : within) {
+            for (int at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) {
+                String parent = path.substring(0, at);
+                directories.putIfAbsent(parent, parent);
+            }
+        }
+    }
+
+    private List<Act> differences() throws Failure, InterruptedException {
+        List<String> like = new ArrayList<>(directories.values());
+        files.values().forEach(f -> like.add(f.like()));
+        binaryFiles.values().forEach(f -> like.add(f.like()));
+        like.addAll(references.logs());
+        MemberFileOwnership sourceOwnership = MemberFileOwnership.of(source, member, like);
+        List<String> paths = new ArrayList<>(directories.keySet());
+        paths.addAll(paths());
+        paths.addAll(references.logs());
+        paths.addAll(links.keySet());
+        paths.addAll(notGiven.keySet());
+        member.programs().values().forEach(p -> paths.add(p.path()));
+        JoiningHostState hostState = JoiningHostState.of(host, member.property("User"), paths);
+        checkCertificates(hostState);
+        List<Act> acts = new ArrayList<>();
+        sourceOwnership
+                .user()
+                .filter(_ -> !hostState.user())
+                .map(NewMemberSetup::user)
+                .ifPresent(acts::add);
+        directories(sourceOwnership, hostState).ifPresent(acts::add);
+        files.forEach((path, file) -> {
+            if (!hostState.has(path, file.content().sha256())) {
+                acts.add(file(path, file, sourceOwnership.of(file.like())));
+            }
+        });
+        binaryFiles.forEach((path, file) -> {
+            if (!hostState.has(path, file.sha256())) {
+                acts.add(
+                        Act.quiet(
+                                        Act.Kind.CREATE,
+                                        path,
+                                        "as on "
+                                                + source.name()
+                                                + ", "
+                                                + sourceOwnership.of(file.like()).describe())
+                                .having(
+                                        List.of(
+                                                new JoinStep.CopyFile(
+                                                        source.name(),
+                                                        file.like(),
+                                                        path,
+                                                        sourceOwnership.of(file.like())))));
+            }
+        });
+        // The member's user may be allowed to write its log, but not to create it.
+        for (String log : references.logs()) {
+            if (sourceOwnership.permissions().containsKey(log) && !hostState.files().containsKey(log)) {
+                MemberFileOwnership.Permissions rights = sourceOwnership.of(log);
+                acts.add(
+                        Act.quiet(
+                                Act.Kind.CREATE,
+                                log,
+                                "empty log file, " + rights.describe(),
+                                new Step.Put(
+                                        new Upload(
+                                                FileContent.Inline.of(new Value.Text("")),
+                                                log,
+                                                rights.mode(),
+                                                Optional.of(rights.owner())))));
+            }
+        }
+        links.forEach((name, to) -> {
+            if (!hostState.files().containsKey(name)) {
+                acts.add(
+                        Act.quiet(
+                                Act.Kind.CREATE,
+                                name,
+                                "link to " + to,
+                                ScriptFactory.step("ln -sfn -- \"$1\" \"$2\"", to, name)));
+            }
+        });
+        // Sorted, because a saved plan is compared with the acts of the run.
+        new TreeMap<>(member.programs())
+                .forEach((_, program) -> {
+                    if (!hostState.has(program.path(), program.sha256())) {
+                        acts.add(copyBinary(program));
+                    }
+                });
+        return acts;
+    }
+
+    private void checkCertificates(JoiningHostState hostState) throws Failure {
+        List<String> missing =
+                notGiven.entrySet().stream()
+                        .filter(e -> !hostState.files().containsKey(e.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList();
+        if (!missing.isEmpty()) {
+            throw Failure.of(Failure.Kind.REFUSED, host.name() + " has no certificates")
+                    .why("missing " + String.join(", ", missing))
+                    .help(
+                            "issue them for "
+                                    + String.join(
+                                            ", ", new LinkedHashSet<>(mapping.addresses().values()))
+                                    + ", and pass their directory: -e etcd_certificates=DIR");
+        }
+    }
+
+    private static Act user(List<String> user) {
+        return Act.quiet(
+                Act.Kind.CREATE,
+                "user " + user.getFirst(),
+                "runs etcd",
+                ScriptFactory.step(
+                        ScriptFactory.text(NewMemberSetup.class, "user.sh"),
+                        user.toArray(String[]::new)));
+    }
+
+    private Optional<Act> directories(MemberFileOwnership sourceOwnership, JoiningHostState hostState) {
+        List<String> created = new ArrayList<>();
+        List<String> described = new ArrayList<>();
+        List<String> arguments = new ArrayList<>();
+        directories.forEach((path, like) -> {
+            if (!hostState.folders().contains(path)) {
+                MemberFileOwnership.Permissions rights = sourceOwnership.ofDirectory(like);
+                created.add(path);
+                described.add(rights.describe());
+                arguments.addAll(List.of(rights.mode(), rights.owner(), path));
+            }
+        });
+        return created.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Act.quiet(
+                                Act.Kind.CREATE,
+                                String.join(", ", created),
+                                "as on " + source.name() + ": " + String.join("; ", described),
+                                ScriptFactory.step(
+                                        ScriptFactory.text(NewMemberSetup.class, "folders.sh"),
+                                        arguments.toArray(String[]::new))));
+    }
+
+    private Act file(String path, NewFile file, MemberFileOwnership.Permissions rights) {
+        Step put =
+                new Step.Put(
+                        new Upload(
+                                file.content(), path, rights.mode(), Optional.of(rights.owner())));
+        String from =
+                file.content() instanceof FileContent.Local(var local, var _, var _)
+                        ? "from " + local
+                        : "as on " + source.name();
+        return new Act(
+                        Act.Kind.CREATE,
+                        path,
+                        from
+                                + (file.changed() ? ", with its own names and addresses, " : ", ")
+                                + rights.describe(),
+                        file.text().map(text -> new Act.Difference(new Value.Text(""), text)),
+                        false,
+                        List.of(put))
+                // The member list in it includes the hosts that join before this one.
+                .having(file.changed() ? List.of(Approval.CONTENT_KNOWN_LATER) : List.of());
+    }
+
+    private Act copyBinary(DiscoveredMember.Program program) {
+        MemberFileOwnership.Permissions rights = new MemberFileOwnership.Permissions("755", "root:root");
+        return Act.quiet(
+                        Act.Kind.CREATE,
+                        program.path(),
+                        program.version().map(v -> v.written() + ", ").orElse("")
+                                + "as on "
+                                + source.name()
+                                + ", "
+                                + rights.describe())
+                .having(
+                        List.of(
+                                new JoinStep.CopyFile(
+                                        source.name(), program.path(), program.path(), rights)));
+    }
+}

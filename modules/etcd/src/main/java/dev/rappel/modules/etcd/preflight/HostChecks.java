@@ -1,0 +1,171 @@
+package dev.rappel.modules.etcd.preflight;
+
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.config.ConfigTranslator;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks one host before a change of version; pure. */
+final class HostChecks {
+    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
+
+    /**
+     * The unit types for which systemd tracks the member's process; etcd's own units use notify.
+     */
+    private static final Set<String> UNIT_TYPES =
+            Set.of("notify", "notify-reload", "simple", "exec", "");
+
+    /** The architectures on which etcd 3.4 starts without {@code ETCD_UNSUPPORTED_ARCH}. */
+    private static final Set<String> ARCHITECTURES_OF_OLDEST = Set.of("x86_64", "ppc64le");
+
+    private final PreflightContext context;
+    private final PreflightArguments args;
+    private final VersionStep step;
+    private final List<ClusterProblem> found = new ArrayList<>();
+
+    private HostChecks(PreflightContext context, PreflightArguments args, VersionStep step) {
+        this.context = context;
+        this.args = args;
+        this.step = step;
+    }
+
+    /** Runs all checks on all hosts. */
+    static List<ClusterProblem> of(
+            PreflightContext context, PreflightArguments args, VersionStep step) {
+        HostChecks checks = new HostChecks(context, args, step);
+        for (HostReport seen : context.hosts()) {
+            seen.member().ifPresent(member -> checks.host(seen, member));
+        }
+        return checks.found;
+    }
+
+    /** Checks only for options that a rollback would lose. */
+    static List<ClusterProblem> lostOptions(
+            PreflightContext context, PreflightArguments args, VersionStep step) {
+        HostChecks checks = new HostChecks(context, args, step);
+        context.hosts().forEach(checks::options);
+        return checks.found;
+    }
+
+    /**
+     * Checks that the options can be translated. Skips a member whose previous configuration was
+     * kept, since that is restored in full, and a stopped member, since the version its options
+     * target is unknown.
+     */
+    private void options(HostReport seen) {
+        Optional<MinorVersion> runs = context.runs(seen).map(MinorVersion::of);
+        runs.ifPresent(now -> options(seen, now));
+    }
+
+    private void options(HostReport seen, MinorVersion now) {
+        seen.member()
+                .filter(m -> m.isUnit() && !now.equals(step.to()))
+                .filter(_ -> ConfigTranslator.supports(now, step.to()))
+                .filter(m -> !m.isKeptFor(step.to(), now))
+                .ifPresent(member ->
+                        ConfigTranslator.translate(member.config(now), now, step.to())
+                                .refusals()
+                                .forEach(r ->
+                                        found.add(
+                                                new ClusterProblem(
+                                                        seen.host(),
+                                                        r.setting()
+                                                                + " ("
+                                                                + r.where()
+                                                                + "): "
+                                                                + r.why(),
+                                                        r.help()))));
+    }
+
+    private void host(HostReport seen, DiscoveredMember member) {
+        MinorVersion now = context.runs(seen).map(MinorVersion::of).orElse(step.from());
+        boolean translates = now.equals(step.to()) || (step.walkable() && now.isNextTo(step.to()));
+        VersionChangeCheck.of(member, now, translates ? step.to() : now, args.freeSpace())
+                .forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
+        if (!member.isUnit()) {
+            return;
+        }
+        seen.files().forEach(f -> found.add(new ClusterProblem(seen.host(), f.what(), f.help())));
+        packages(seen);
+        others(seen, member);
+        String type = member.property("Type");
+        if (!UNIT_TYPES.contains(type)) {
+            found.add(
+                    new ClusterProblem(
+                            seen.host(),
+                            member.unit() + " has Type=" + type + ", which is not supported",
+                            "set Type=notify"));
+        }
+        context.machine()
+                .filter(machine -> !same(machine, member.arch()))
+                .ifPresent(machine ->
+                        found.add(
+                                new ClusterProblem(
+                                        seen.host(),
+                                        "its architecture is "
+                                                + member.arch()
+                                                + ", but the release is for "
+                                                + machine,
+                                        "use the release for "
+                                                + member.arch()
+                                                        .replace("x86_64", "amd64")
+                                                        .replace("aarch64", "arm64"))));
+        if (step.to().equals(OLDEST)
+                && !ARCHITECTURES_OF_OLDEST.contains(member.arch())
+                && !setsUnsupportedArch(member)) {
+            found.add(
+                    new ClusterProblem(
+                            seen.host(),
+                            "etcd 3.4 does not start on " + member.arch() + " by default",
+                            "set ETCD_UNSUPPORTED_ARCH in the unit's environment"));
+        }
+    }
+
+    private void packages(HostReport seen) {
+        if (args.allowPackaged()) {
+            return;
+        }
+        seen.packaged().stream()
+                .filter(p -> !p.held())
+                .forEach(p ->
+                        found.add(
+                                new ClusterProblem(
+                                        seen.host(),
+                                        p.path()
+                                                + " belongs to the package "
+                                                + p.name()
+                                                + ", whose next upgrade would overwrite it",
+                                        p.help())));
+    }
+
+    private void others(HostReport seen, DiscoveredMember member) {
+        boolean stays =
+                member.installed().map(MinorVersion::of).filter(step.to()::equals).isPresent();
+        if (args.allowShared() || stays) {
+            return;
+        }
+        for (String other : member.others()) {
+            found.add(
+                    new ClusterProblem(
+                            seen.host(),
+                            other
+                                    + " runs the same binary, and would use the new version at its next start",
+                            "give it a separate binary; or, if you change its version right after this, set etcd_allow_shared: true"));
+        }
+    }
+
+    private static boolean setsUnsupportedArch(DiscoveredMember member) {
+        return member.texts().stream().anyMatch(t -> t.text().contains("ETCD_UNSUPPORTED_ARCH"));
+    }
+
+    private static boolean same(String machine, String uname) {
+        return machine.equals(uname)
+                || (machine.equals("armv7l") && uname.startsWith("arm"))
+                || (machine.equals("i386") && uname.matches("i[3-6]86"));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.rappel.modules.etcd.preflight;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds what a later step of a change across several minors would refuse, so that the first step
+ * does not start. The first step has its own preflight.
+ */
+final class LaterSteps {
+    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
+
+    private LaterSteps() {}
+
+    /** Whether a step after the first one goes from 3.5 to 3.4. */
+    static boolean reach34(MinorVersion from, MinorVersion target) {
+        return target.equals(OLDEST) && from.compareTo(OLDEST.next()) > 0;
+    }
+
+    /**
+     * Checks authentication and the members' options; queries nothing if there is no later step.
+     */
+    static List<ClusterProblem> ofCluster(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            MinorVersion from,
+            MinorVersion target)
+            throws Failure, InterruptedException {
+        List<ClusterProblem> problems = new ArrayList<>();
+        if (from.towards(target).equals(target)) {
+            return problems;
+        }
+        if (reach34(from, target) && hasAuthentication(host, connections)) {
+            problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
+        }
+        Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target))
+                .forEach(problems::addAll);
+        return problems;
+    }
+
+    private static boolean hasAuthentication(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
+            return rpc.authStatus() == AuthStatus.ON;
+        } catch (Failure unavailable) {
+            return false; // The first step's preflight reports why.
+        }
+    }
+
+    private static List<ClusterProblem> ofHost(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            MinorVersion target)
+            throws InterruptedException {
+        try {
+            DiscoveredMember member = discovery.on(host, connections.of(host).unit());
+            // In the middle of a step, the files may already be written for the next minor.
+            if (member.runsOldConfig() || member.runsOldBinary()) {
+                return List.of();
+            }
+            return member.process().flatMap(DiscoveredMember.RunningMember::version).stream()
+                    .flatMap(version ->
+                            VersionChangeCheck.ofLaterSteps(
+                                    member, MinorVersion.of(version), target)
+                                    .stream())
+                    .map(problem ->
+                            new ClusterProblem(
+                                    host.name(),
+                                    "a later step refuses " + problem.what(),
+                                    problem.help()))
+                    .toList();
+        } catch (Failure unavailable) {
+            return List.of(); // The first step's preflight reports why.
+        }
+    }
+
+    /** Checks the release of each step, given in order. */
+    static List<ClusterProblem> ofReleases(
+            List<LocalReleaseDirectory.Archive> releases, boolean anyPatch) {
+        List<ClusterProblem> problems = new ArrayList<>();
+        LocalReleaseDirectory.Archive first = releases.getFirst();
+        for (LocalReleaseDirectory.Archive release : releases.subList(1, releases.size())) {
+            MinorVersion minor = MinorVersion.of(release.version());
+            if (!anyPatch) {
+                VersionStep.tooOld(
+                                minor.towards(MinorVersion.of(first.version())), release.version())
+                        .map(problem ->
+                                new ClusterProblem(
+                                        "the step to " + minor, problem.seen(), problem.help()))
+                        .ifPresent(problems::add);
+            }
+            if (!release.architecture().equals(first.architecture())) {
+                problems.add(
+                        new ClusterProblem(
+                                "the step to " + minor,
+                                "%s is for %s, but %s is for %s"
+                                        .formatted(
+                                                release.file().getFileName(),
+                                                release.architecture(),
+                                                first.file().getFileName(),
+                                                first.architecture()),
+                                "provide all releases for the architecture of the hosts"));
+            }
+        }
+
+        return problems;
+    }
+}

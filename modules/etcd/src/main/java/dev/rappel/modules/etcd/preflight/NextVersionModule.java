@@ -1,0 +1,291 @@
+package dev.rappel.modules.etcd.preflight;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Determines the next step of a version change, which proceeds one minor version at a time. */
+public final class NextVersionModule
+        implements ReadOnlyModule<NextVersionArguments, NextVersionModule.State> {
+    /**
+     * The cluster's progress towards the target version.
+     *
+     * @param from the minor version that this step leaves: the farthest from the target that
+     *     members still run
+     * @param planned whether the cluster only reaches that version through earlier planned acts
+     * @param laterProblems the problems that would block a later step
+     * @param rollback whether the step abandons an unfinished downgrade
+     * @param running the versions that the members run; empty after a planned rollback
+     */
+    public record State(
+            MinorVersion from,
+            LocalReleaseDirectory releases,
+            boolean planned,
+            List<ClusterProblem> laterProblems,
+            boolean rollback,
+            Set<VersionNumber> running) {
+        public State {
+            laterProblems = List.copyOf(laterProblems);
+            running = Set.copyOf(running);
+        }
+
+        private MinorVersion to(VersionNumber target) {
+            return from.towards(MinorVersion.of(target));
+        }
+
+        /** The minors whose release is still needed. */
+        private Stream<MinorVersion> way(VersionNumber target) {
+            MinorVersion end = MinorVersion.of(target);
+            return Stream.iterate(to(target), minor -> minor.towards(end))
+                    .limit(1 + Math.abs(end.minor() - to(target).minor()));
+        }
+    }
+
+    /**
+     * The cluster has arrived at this minor.
+     *
+     * @param running empty after a rollback, which restores whatever patch each host kept
+     */
+    private record Arrived(MinorVersion minor, Set<VersionNumber> running) implements Effect {}
+
+    public static final ModuleSpec<NextVersionArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.next_version",
+                            NextVersionArguments.class,
+                            """
+                            Determines the next step towards a version that may be several minors away, since \
+                            etcd changes one minor version at a time. A directory holds a release for each step; \
+                            a release that is missing, or that a later step would refuse, blocks the first step.\
+                            """,
+                            """
+                            - name: The first step
+                              etcd.next_version:
+                                target: 3.7.4
+                                archives: releases
+                              run_once: true
+                              register: first
+                            """)
+                    .results(
+                            text("from", "The minor that the cluster runs."),
+                            text(
+                                    "to",
+                                    "The next minor version; equal to `from` once the target is reached."),
+                            text("version", "The version to install in this step."),
+                            text("archive", "The local path of its release archive."),
+                            new DeclaredOutput(
+                                    "rollback",
+                                    ValueType.Simple.BOOL,
+                                    "Whether the step abandons an unfinished downgrade: members return to their previous binaries."),
+                            new DeclaredOutput(
+                                    "needed",
+                                    ValueType.Simple.BOOL,
+                                    "Whether the step has anything to do: it is a rollback, or some member runs another version."));
+
+    private final MemberDiscovery discovery;
+
+    public NextVersionModule(MemberDiscovery discovery) {
+        this.discovery = discovery;
+    }
+
+    private static DeclaredOutput text(String name, String doc) {
+        return new DeclaredOutput(name, ValueType.Simple.TEXT, doc);
+    }
+
+    @Override
+    public ModuleSpec<NextVersionArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<NextVersionArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            List<MemberStatus> members =
+                    ClusterQuery.at(host, MemberAccessByHost.of(call, NextVersionArguments::access))
+                            .answered()
+                            .stream()
+                            .map(MemberReport.Answered::status)
+                            .toList();
+            Set<VersionNumber> running =
+                    members.stream()
+                            .flatMap(status -> VersionNumber.parse(status.version()).stream())
+                            .collect(Collectors.toSet());
+            Optional<MinorVersion> downgrade =
+                    members.stream()
+                            .flatMap(status -> status.downgrade().stream())
+                            .filter(MemberStatus.Downgrade::enabled)
+                            .flatMap(enabled -> MinorVersion.parse(enabled.target()).stream())
+                            .findFirst();
+            LocalReleaseDirectory releases = LocalReleaseDirectory.of(call.args().archives());
+            Optional<MinorVersion> abandoned = abandonedDowngrade(running, downgrade, call.args());
+            MinorVersion target = MinorVersion.of(call.args().target());
+            MinorVersion from = abandoned.orElseGet(() -> farthest(running, target));
+            return new State(
+                    from,
+                    releases,
+                    false,
+                    LaterSteps.ofCluster(
+                            host,
+                            MemberAccessByHost.of(call, NextVersionArguments::access),
+                            discovery,
+                            from,
+                            target),
+                    abandoned.isPresent(),
+                    running);
+        });
+    }
+
+    private static MinorVersion farthest(Set<VersionNumber> running, MinorVersion target) {
+        TreeSet<MinorVersion> minors =
+                running.stream()
+                        .map(MinorVersion::of)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        if (minors.isEmpty()) {
+            return target;
+        }
+        return minors.first().compareTo(target) < 0 ? minors.first() : minors.last();
+    }
+
+    /**
+     * Returns the target of an unfinished downgrade that leads away from the wanted version.
+     *
+     * <p>Once the downgrade is cancelled, an interrupted rollback looks like an interrupted upgrade
+     * and is finished as one, unless no upgrade would have installed the wanted patch.
+     *
+     * @param enabled the target of the downgrade that is enabled
+     */
+    static Optional<MinorVersion> abandonedDowngrade(
+            Set<VersionNumber> running, Optional<MinorVersion> enabled, NextVersionArguments args) {
+        MinorVersion target = MinorVersion.of(args.target());
+        MinorVersion lower = enabled.orElseGet(() -> farthest(running, target));
+        List<VersionNumber> upper =
+                running.stream()
+                        .filter(version -> MinorVersion.of(version).equals(lower.next()))
+                        .toList();
+        if (lower.compareTo(target) >= 0 || upper.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean onlyRollback =
+                !args.anyPatch()
+                        && upper.stream()
+                                .anyMatch(version ->
+                                        (ArchiveVersionReader.isMinor(args.target())
+                                                        || version.equals(args.target()))
+                                                && VersionStep.tooOld(lower, version).isPresent());
+        return enabled.isPresent() || onlyRollback ? Optional.of(lower) : Optional.empty();
+    }
+
+    @Override
+    public State predict(State observed, ModuleCall<NextVersionArguments> call, List<Act> earlier) {
+        return earlier.stream()
+                .flatMap(act -> act.effects(Arrived.class))
+                .reduce((_, last) -> last)
+                .map(arrived ->
+                        new State(
+                                arrived.minor(),
+                                observed.releases(),
+                                true,
+                                List.of(),
+                                false,
+                                arrived.running()))
+                .orElse(observed);
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<NextVersionArguments> call) {
+        VersionNumber target = call.args().target();
+        List<String> missing =
+                state.way(target)
+                        .filter(minor -> state.releases().of(minor, target).isEmpty())
+                        .map(minor ->
+                                MinorVersion.of(target).equals(minor)
+                                        ? target.written()
+                                        : minor.toString())
+                        .toList();
+        if (!missing.isEmpty()) {
+            return new Change.Blocked<>(
+                    "no release archive of etcd "
+                            + String.join(" and ", missing)
+                            + " in "
+                            + state.releases().path(),
+                    "download the upstream etcd-v….tar.gz into that directory");
+        }
+        List<ClusterProblem> problems = new ArrayList<>(state.laterProblems());
+        problems.addAll(
+                LaterSteps.ofReleases(
+                        state.way(target)
+                                .map(minor -> state.releases().of(minor, target).orElseThrow())
+                                .toList(),
+                        call.args().anyPatch()));
+        if (!problems.isEmpty() && !state.planned()) {
+            return new Change.Blocked<>(ProblemsText.seen(problems), ProblemsText.help(problems));
+        }
+        MinorVersion to = state.to(target);
+        boolean patchKnownLater = state.planned() && state.running().isEmpty();
+        if ((state.from().equals(to) && !patchKnownLater) || call.done().isPresent()) {
+            return new Change.None<>();
+        }
+        LocalReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
+        String description =
+                state.rollback()
+                        ? "abandon the downgrade and restore the previous binaries"
+                        : "with "
+                                + archive.file().getFileName()
+                                + (state.from().equals(to)
+                                        ? ", if a member runs another patch"
+                                        : "");
+        Act step =
+                Act.quiet(Act.Kind.CHECK, "etcd " + state.from() + " → " + to, description)
+                        .having(
+                                List.of(
+                                        new Arrived(
+                                                to,
+                                                state.rollback()
+                                                        ? Set.of()
+                                                        : Set.of(archive.version()))));
+        return new Change.Some<>(
+                List.of(step),
+                state,
+                state.planned() ? Set.of("from", "to", "version", "archive", "needed") : Set.of());
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<NextVersionArguments> call) {
+        VersionNumber target = call.args().target();
+        MinorVersion to = state.to(target);
+        LocalReleaseDirectory.Archive archive = state.releases().of(to, target).orElseThrow();
+        return new ResultBuilder()
+                .put("from", state.from().toString())
+                .put("to", to.toString())
+                .put("version", archive.version().written())
+                .put("archive", archive.file().toString())
+                .put("rollback", state.rollback())
+                .put(
+                        "needed",
+                        state.rollback() || !state.running().equals(Set.of(archive.version())))
+                .fields();
+    }
+}

@@ -1,0 +1,216 @@
+package dev.rappel.modules.etcd.preflight;
+
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.host.binary.ArchiveArchitectureReader;
+import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
+import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.PackagedBinary;
+import dev.rappel.modules.etcd.host.member.V2KeysCheck;
+import dev.rappel.modules.etcd.host.restart.RevocationListCheck;
+import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
+import dev.rappel.modules.etcd.host.restart.StartupPlacesCheck;
+import dev.rappel.modules.etcd.rpc.AuthStatus;
+import dev.rappel.modules.etcd.rpc.DowngradeStatus;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state that is checked before a version change.
+ *
+ * @param hosts each host of the play, in inventory order
+ * @param cluster the members' responses
+ * @param authStatus whether authentication is on
+ * @param pending whether a downgrade is enabled that no member reports
+ * @param machine the architecture of the release; empty if no release was given
+ * @param offered the version of the release; empty if no release was given
+ * @param release why the release cannot be used
+ */
+record PreflightContext(
+        List<HostReport> hosts,
+        ClusterState cluster,
+        AuthStatus authStatus,
+        DowngradeStatus pending,
+        Optional<String> machine,
+        Optional<VersionNumber> offered,
+        Optional<ClusterProblem> release) {
+
+    private static final double NANOS = 1e9;
+    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
+
+    /** The first 3.4 patch that survives an AuthStatus request sent to a 3.5 member. */
+    private static final int READS_AUTH_STATUS = 31;
+
+    PreflightContext {
+        hosts = List.copyOf(hosts);
+    }
+
+    /** Inspects all hosts and members in parallel. */
+    static PreflightContext at(
+            HostAccess host,
+            MemberAccessByHost connections,
+            Optional<FileContent.Local> archive,
+            Optional<String> image,
+            MinorVersion to,
+            MemberDiscovery discovery,
+            LocalReleaseCache releases)
+            throws Failure, InterruptedException {
+        List<HostAccess> all = host.partitionHosts();
+        List<HostReport> hosts = Parallel.all(all, h -> inspect(h, connections, to, discovery));
+        ClusterState cluster = ClusterQuery.at(host, connections);
+        AuthStatus account = authStatus(all, hosts, cluster, connections);
+        // Without a user, etcd would reject this request; the missing user is reported elsewhere.
+        DowngradeStatus pending =
+                account == AuthStatus.ON && connections.of(host).user().isEmpty()
+                        ? DowngradeStatus.UNKNOWN
+                        : PendingDowngradeProbe.pending(host, connections, cluster);
+        if (archive.isEmpty()) {
+            return new PreflightContext(
+                    hosts,
+                    cluster,
+                    account,
+                    pending,
+                    Optional.empty(),
+                    image.flatMap(ArchiveVersionReader::ofImage),
+                    Optional.empty());
+        }
+        try {
+            Optional<String> machine =
+                    Optional.of(ArchiveArchitectureReader.of(archive.get(), releases));
+            Optional<VersionNumber> offered = ArchiveVersionReader.of(archive.get());
+            return new PreflightContext(
+                    hosts, cluster, account, pending, machine, offered, Optional.empty());
+        } catch (Failure e) {
+            ClusterProblem trouble = new ClusterProblem("the release", e.getMessage(), e.help());
+            return new PreflightContext(
+                    hosts,
+                    cluster,
+                    account,
+                    pending,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(trouble));
+        }
+    }
+
+    private static HostReport inspect(
+            HostAccess host,
+            MemberAccessByHost connections,
+            MinorVersion to,
+            MemberDiscovery discovery)
+            throws InterruptedException {
+        String unit = connections.of(host).unit();
+        try {
+            double before = System.currentTimeMillis() / 1e3;
+            long start = System.nanoTime();
+            ScriptResult reply = host.run(discovery.askNow(unit));
+            double took = (System.nanoTime() - start) / NANOS;
+            DiscoveredMember member = discovery.answer(unit, reply);
+            List<HostProblem> files =
+                    new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
+            files.addAll(StartupPlacesCheck.findings(host, member));
+            files.addAll(RevocationListCheck.findings(host, member, to));
+            V2KeysCheck.problem(host, member, to).ifPresent(files::add);
+            return new HostReport(
+                    host.name(),
+                    Optional.of(member),
+                    Optional.empty(),
+                    PackagedBinary.answer(host.run(PackagedBinary.ask(member))),
+                    files,
+                    member.clock() - (before + took / 2),
+                    took / 2);
+        } catch (Failure e) {
+            ClusterProblem trouble = new ClusterProblem(host.name(), e.getMessage(), e.help());
+            return new HostReport(
+                    host.name(),
+                    Optional.empty(),
+                    Optional.of(trouble),
+                    List.of(),
+                    List.of(),
+                    0,
+                    0);
+        }
+    }
+
+    /**
+     * Queries whether authentication is on. Any member can answer, even one that rejects other
+     * requests for lack of credentials. A 3.4 member is preferred: 3.5 sends the request through
+     * the raft log, and 3.4 before 3.4.31 crashes on that entry.
+     */
+    private static AuthStatus authStatus(
+            List<HostAccess> all,
+            List<HostReport> hosts,
+            ClusterState cluster,
+            MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        List<HostAccess> oldest = new ArrayList<>();
+        boolean fragile = false;
+        for (int i = 0; i < all.size(); i++) {
+            HostReport seen = hosts.get(i);
+            Optional<VersionNumber> version =
+                    version(cluster, seen)
+                            .or(() -> seen.member().flatMap(DiscoveredMember::installed))
+                            .filter(v -> MinorVersion.of(v).equals(OLDEST));
+            if (version.isPresent()) {
+                oldest.add(all.get(i));
+                fragile |= version.get().patch() < READS_AUTH_STATUS;
+            }
+        }
+        List<HostAccess> healthy = cluster.voters(all).stream().limit(1).toList();
+        AuthStatus status = authStatus(oldest, connections);
+        return status != AuthStatus.UNKNOWN || fragile
+                ? status
+                : authStatus(healthy.isEmpty() ? all : healthy, connections);
+    }
+
+    private static AuthStatus authStatus(List<HostAccess> asked, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return Parallel.all(asked, h -> authStatus(h, connections)).stream()
+                .filter(a -> a != AuthStatus.UNKNOWN)
+                .findFirst()
+                .orElse(AuthStatus.UNKNOWN);
+    }
+
+    private static AuthStatus authStatus(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            return rpc.authStatus();
+        } catch (Failure e) {
+            return AuthStatus.UNKNOWN;
+        }
+    }
+
+    /** The target version, completed with the release's patch if only a minor version was given. */
+    VersionNumber target(VersionNumber wanted) {
+        return offered.filter(_ -> ArchiveVersionReader.isMinor(wanted))
+                .filter(v -> MinorVersion.of(v).equals(MinorVersion.of(wanted)))
+                .orElse(wanted);
+    }
+
+    /** The version that a host's member runs, from its status or else from its binary. */
+    Optional<VersionNumber> runs(HostReport seen) {
+        return version(cluster, seen);
+    }
+
+    private static Optional<VersionNumber> version(ClusterState cluster, HostReport seen) {
+        return cluster.on(seen.host())
+                .flatMap(a -> VersionNumber.parse(a.status().version()))
+                .or(() -> seen.member().flatMap(m -> m.process().flatMap(p -> p.version())));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.rappel.modules.etcd.preflight;
+
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * A step from one minor version to the next, and the problems that block it; pure.
+ *
+ * @param from the minor version that the members run, ignoring those already on the target
+ * @param walkable whether the versions are equal or adjacent
+ */
+record VersionStep(
+        MinorVersion from, MinorVersion to, boolean walkable, List<ClusterProblem> findings) {
+    VersionStep {
+        findings = List.copyOf(findings);
+    }
+
+    static VersionStep of(PreflightContext context, PreflightArguments args) {
+        MinorVersion to = MinorVersion.of(args.to());
+        List<ClusterProblem> found = new ArrayList<>();
+        Map<String, VersionNumber> runs = new LinkedHashMap<>();
+        context.hosts()
+                .forEach(h -> context.runs(h).ifPresent(version -> runs.put(h.host(), version)));
+        TreeSet<MinorVersion> others = new TreeSet<>();
+        runs.values().stream()
+                .map(MinorVersion::of)
+                .filter(m -> !m.equals(to))
+                .forEach(others::add);
+        Optional<MinorVersion> wanted = args.from().map(MinorVersion::of);
+        if (others.size() > 1) {
+            found.add(
+                    new ClusterProblem(
+                            "the cluster",
+                            "its members run several minor versions: " + describe(runs),
+                            "bring all of them to one minor first"));
+        } else if (wanted.isPresent() && !others.isEmpty() && !others.contains(wanted.get())) {
+            found.add(
+                    new ClusterProblem(
+                            "the cluster",
+                            "the playbook starts from etcd "
+                                    + wanted.get()
+                                    + ", but the members run "
+                                    + describe(runs),
+                            "use the playbook for the running version"));
+        }
+        MinorVersion from =
+                others.isEmpty()
+                        ? wanted.filter(w -> runs.isEmpty()).orElse(to)
+                        : farthest(others, to);
+        boolean near = from.equals(to) || from.isNextTo(to);
+        if (!near) {
+            MinorVersion next = from.towards(to);
+            found.add(
+                    new ClusterProblem(
+                            "the cluster",
+                            "from " + from + " to " + to + " is more than one minor version",
+                            "change to "
+                                    + next
+                                    + " first, or use etcd-change-version.yml for all steps"));
+        }
+        if (!args.anyPatch()) {
+            MinimumPatches minimums = MinimumPatches.of(from, to);
+            // A rollback may restore the previous version, whatever its patch.
+            if (!args.back()) {
+                tooOld(from, context.target(args.to())).ifPresent(found::add);
+            }
+            members(runs, minimums, from, to, found);
+        }
+        return new VersionStep(from, to, near, found);
+    }
+
+    private static MinorVersion farthest(TreeSet<MinorVersion> others, MinorVersion to) {
+        return others.first().compareTo(to) < 0 ? others.first() : others.last();
+    }
+
+    /** Returns why a release is too old to be installed on a cluster of another minor. */
+    static Optional<ClusterProblem> tooOld(MinorVersion from, VersionNumber target) {
+        MinorVersion to = MinorVersion.of(target);
+        MinimumPatches minimums = MinimumPatches.of(from, to);
+        if (ArchiveVersionReader.isMinor(target) || target.patch() >= minimums.target()) {
+            return Optional.empty();
+        }
+        String rollback =
+                from.compareTo(to) < 0
+                        ? "; to return to the "
+                                + to
+                                + " binaries that a downgrade kept on the hosts, run "
+                                + to.rollbackPlaybook()
+                                + (from.isNextTo(to) ? "" : " from " + to.towards(from))
+                        : "";
+        return Optional.of(
+                new ClusterProblem(
+                        "the target",
+                        target + " is too old a patch of " + to + ": " + minimums.fault(),
+                        "use " + to + "." + minimums.target() + " or newer" + rollback));
+    }
+
+    private static void members(
+            Map<String, VersionNumber> runs,
+            MinimumPatches minimums,
+            MinorVersion from,
+            MinorVersion to,
+            List<ClusterProblem> found) {
+        runs.forEach((host, version) -> {
+            if (MinorVersion.of(version).equals(from) && version.patch() < minimums.members()) {
+                found.add(
+                        new ClusterProblem(
+                                host,
+                                "it runs " + version + ", which cannot be changed to " + to,
+                                "bring it to "
+                                        + from
+                                        + "."
+                                        + minimums.members()
+                                        + " or newer first"));
+            }
+        });
+    }
+
+    private static String describe(Map<String, VersionNumber> runs) {
+        return String.join(
+                ", ", runs.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList());
+    }
+}

@@ -1,0 +1,300 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A host of the new cluster and its etcd configuration, whether or not etcd is running.
+ *
+ * @param state the progress of its restore, as reported by {@code look.sh}
+ */
+record MemberToRestore(
+        String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
+    private static final long KIB = 1024;
+    private static final MinorVersion FIRST_WITH_STORAGE_VERSION = new MinorVersion(3, 6);
+
+    /** The uploaded snapshot and the data restored from it; the current data is only renamed. */
+    private static final int COPIES = 2;
+
+    MemberToRestore {
+        state = Map.copyOf(state);
+    }
+
+    static MemberToRestore on(HostAccess host, MemberDiscovery discovery, String unit)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, unit);
+        Optional<String> directory = member.option("data-dir");
+        Map<String, String> state =
+                directory.isEmpty()
+                        ? Map.of()
+                        : ScriptFactory.parseOutput(
+                                host.run(
+                                        ScriptFactory.reading(
+                                                ScriptFactory.text(
+                                                        MemberToRestore.class, "look.sh"),
+                                                directory.get(),
+                                                RestoreTool.find(member).orElse(""),
+                                                walDir(member))),
+                                "cannot inspect the etcd data directory");
+        return new MemberToRestore(
+                host.name(),
+                member,
+                state,
+                directory.isEmpty()
+                        ? StoredData.NONE
+                        : StoredData.read(host, directory.get(), state));
+    }
+
+    String tool() {
+        return RestoreTool.find(member).orElseThrow();
+    }
+
+    String dataDir() {
+        return member.option("data-dir").orElseThrow();
+    }
+
+    /** The directory in which the restored data is staged before it is renamed into place. */
+    String stagingDirectory() {
+        return dataDir() + "/restoring";
+    }
+
+    String unit() {
+        return member.unit();
+    }
+
+    /** The units that stop together with the member's unit. */
+    List<String> dependents() {
+        return member.property("dependents").lines().toList();
+    }
+
+    /** The directory of its write-ahead log; empty where that is in the data directory. */
+    String walDir() {
+        return walDir(member);
+    }
+
+    private static String walDir(DiscoveredMember member) {
+        return member.option("wal-dir")
+                .filter(wal -> !wal.startsWith(member.option("data-dir").orElse("") + "/member/"))
+                .orElse("");
+    }
+
+    String name() {
+        return member.option("name").orElse("default");
+    }
+
+    String peerUrls() {
+        return member.option("initial-advertise-peer-urls").orElse("");
+    }
+
+    /** Whether all its advertised peer URLs are local, and so unreachable from other hosts. */
+    boolean isOnlyLocal() {
+        return Stream.of(peerUrls().split(",", -1)).allMatch(Endpoint::isLocalUrl);
+    }
+
+    /**
+     * Whether {@code force-new-cluster} is set, so that every start forms a single-member cluster.
+     */
+    boolean forcesNewCluster() {
+        return member.option("force-new-cluster")
+                .filter(on -> !on.matches("(?i)(0|f|false|n|no|off)?"))
+                .isPresent();
+    }
+
+    /** The member's {@code --initial-cluster} entries: one {@code name=url} per peer URL. */
+    String inCluster() {
+        return name() + "=" + peerUrls().replace(",", "," + name() + "=");
+    }
+
+    /** The owner to use if the data directory must be created. */
+    String owner() {
+        String user = member.property("User");
+        return user.isEmpty() ? "root" : user + ":" + member.property("Group");
+    }
+
+    /** The restore token of the member's live or staged data; empty if it has no restored data. */
+    Optional<RestoreToken> token() {
+        return token("live").or(() -> token("ready"));
+    }
+
+    private Optional<RestoreToken> token(String name) {
+        return Optional.ofNullable(state.get(name))
+                .filter(t -> !t.isEmpty())
+                .map(RestoreToken::new);
+    }
+
+    boolean isPrepared(String token) {
+        return token.equals(state.get("ready"));
+    }
+
+    /** Returns this member with the restored data staged. */
+    MemberToRestore prepared(String token) {
+        Map<String, String> updated = new HashMap<>(state);
+        updated.put("ready", token);
+        return new MemberToRestore(host, member, updated, data);
+    }
+
+    /** Returns this member with the restored data in use. */
+    MemberToRestore restored(String token) {
+        Map<String, String> updated = new HashMap<>(state);
+        updated.put("live", token);
+        return new MemberToRestore(host, member, updated, data);
+    }
+
+    /** The revision bump with which its live or staged data of this token was created. */
+    Optional<Long> bumpOf(RestoreToken token) {
+        return Stream.of("live", "ready")
+                .filter(kind -> token.text().equals(state.get(kind)))
+                .findFirst()
+                .map(kind -> state.getOrDefault(kind + "_bump", ""))
+                // Earlier releases did not record the bump, and always used the same value.
+                .map(bump ->
+                        !bump.isEmpty()
+                                ? Long.parseLong(bump)
+                                : canBumpRevision() ? RevisionBump.STEP : 0);
+    }
+
+    /** Whether a restore has replaced this member's data and has yet to replace the other's. */
+    boolean awaits(MemberToRestore other) {
+        if (state.containsKey("replacing")
+                && token("ready")
+                        .filter(ready ->
+                                other.isPrepared(ready.text()) || other.isRestored(ready.text()))
+                        .isPresent()) {
+            return true; // its separate WAL directory is replaced already
+        }
+        return token("live")
+                .filter(live ->
+                        other.isPrepared(live.text())
+                                || (other.data
+                                                .cluster()
+                                                .filter(data.ancestors()::contains)
+                                                .isPresent()
+                                        && data.members().stream()
+                                                .anyMatch(listed ->
+                                                        listed.peerUrls().stream()
+                                                                .anyMatch(other::hasPeerUrl))))
+                .isPresent();
+    }
+
+    boolean hasPeerUrl(String url) {
+        return List.of(peerUrls().split(",", -1)).contains(url);
+    }
+
+    boolean hasData() {
+        return state.containsKey("data");
+    }
+
+    /** The directory that keeps the previous data; empty if there was none. */
+    Optional<String> kept() {
+        return Optional.ofNullable(state.get("kept"));
+    }
+
+    boolean isRestored(String token) {
+        return token.equals(state.get("live"));
+    }
+
+    /** Whether etcd has run with the restored data. */
+    boolean wasStarted() {
+        return state.containsKey("started");
+    }
+
+    /** Whether the restore tool supports {@code --bump-revision}. */
+    boolean canBumpRevision() {
+        return state.containsKey("bumps");
+    }
+
+    boolean isRunning() {
+        return member.process().isPresent() || member.property("ActiveState").equals("activating");
+    }
+
+    /** Returns why no snapshot can be restored on this host. */
+    Optional<ClusterProblem> blocker() {
+        if (member.isPod()) {
+            return problem(
+                    "its etcd is a static pod, and the restore tool is inside the image",
+                    "restore it manually, with the command in the text file next to the snapshot");
+        }
+        if (!member.isUnit() || member.installed().isEmpty()) {
+            return problem(
+                    "etcd is not installed",
+                    "exclude such hosts, for example with -l 'etcd,!%s', and add them afterwards: etcd-replace-member.yml"
+                            .formatted(host));
+        }
+        if (RestoreTool.find(member).isEmpty()) {
+            return problem(
+                    "it has no etcdutl %s to restore the snapshot with"
+                            .formatted(minor().orElseThrow()),
+                    "copy etcdutl from the release archive of its etcd into the directory of etcd; before 3.5, etcdctl");
+        }
+        if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {
+            return problem(
+                    "its configuration has no absolute data directory",
+                    "set data-dir to an absolute path");
+        }
+        return peerUrls().isEmpty()
+                ? problem(
+                        "its configuration has no advertised peer URL",
+                        "set initial-advertise-peer-urls")
+                : Optional.empty();
+    }
+
+    private Optional<MinorVersion> minor() {
+        return member.installed().map(MinorVersion::of);
+    }
+
+    /** Returns why this snapshot cannot be restored on this host. */
+    Optional<ClusterProblem> blocker(SnapshotSummary snapshot) {
+        long bytes = snapshot.content().size();
+        Optional<ClusterProblem> found = blocker();
+        if (found.isPresent()) {
+            return found;
+        }
+        MinorVersion here = minor().orElseThrow();
+        Optional<MinorVersion> other =
+                snapshot.minor()
+                        .filter(taken -> !taken.equals(here))
+                        .or(() ->
+                                snapshot.backend()
+                                        .storage()
+                                        .filter(format -> isTooNew(format, here)));
+        if (other.isPresent()) {
+            return problem(
+                    "it has etcd %s, but the snapshot is from %s".formatted(here, other.get()),
+                    "install etcd %s there, and change the version once the cluster is back"
+                            .formatted(other.get()));
+        }
+        long free = Long.parseLong(state.getOrDefault("free", "0")) * KIB;
+        return token().isEmpty() && free < bytes * COPIES
+                ? problem(
+                        "%s free for its data, but %s needed in addition to the current data"
+                                .formatted(
+                                        QuantityText.size(free), QuantityText.size(bytes * COPIES)),
+                        "free up disk space on that host")
+                : Optional.empty();
+    }
+
+    /**
+     * Whether etcd exits on data of this storage version. Releases without storage versions start
+     * regardless.
+     */
+    private static boolean isTooNew(MinorVersion data, MinorVersion etcd) {
+        return etcd.compareTo(FIRST_WITH_STORAGE_VERSION) >= 0 && data.compareTo(etcd) > 0;
+    }
+
+    private Optional<ClusterProblem> problem(String seen, String help) {
+        return Optional.of(new ClusterProblem(host, seen, help));
+    }
+}

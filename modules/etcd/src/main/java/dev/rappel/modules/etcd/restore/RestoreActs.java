@@ -1,0 +1,110 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import dev.rappel.modules.systemd.DependentUnits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The acts that move a member into the new cluster, in execution order. */
+record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummary snapshot) {
+    /** Extra time for systemd's own overhead. */
+    private static final Duration MARGIN = Duration.ofSeconds(60);
+
+    Act prepare() {
+        String directory = member.stagingDirectory();
+        String file = directory + "/snapshot.db";
+        List<String> arguments = new ArrayList<>(List.of(member.dataDir()));
+        arguments.addAll(List.of(member.tool(), "snapshot", "restore", file));
+        arguments.addAll(List.of("--name", member.name(), "--initial-cluster", args.members()));
+        arguments.addAll(List.of("--initial-advertise-peer-urls", member.peerUrls()));
+        if (!snapshot.hasHash()) {
+            arguments.add("--skip-hash-check");
+        }
+        return Act.quiet(
+                Act.Kind.CREATE,
+                directory,
+                "the snapshot's data, %s, staged next to the current data, with the owner and group of %s"
+                        .formatted(QuantityText.size(snapshot.content().size()), member.dataDir()),
+                step("folder.sh", MARGIN, member.dataDir(), member.owner()),
+                new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
+                step("unpack.sh", args.deadline(), arguments.toArray(String[]::new)));
+    }
+
+    Act stop() {
+        return new Act(
+                        Act.Kind.INTERRUPT,
+                        member.unit(),
+                        "stop" + DependentUnits.describe(member.dependents()),
+                        Optional.empty(),
+                        true,
+                        List.of(service("stop")))
+                .declaring(
+                        List.of(
+                                new Disruption(
+                                        new Disruption.Unit(member.unit()),
+                                        Disruption.Extent.OUTAGE)));
+    }
+
+    Act replace() {
+        return Act.quiet(
+                Act.Kind.CHANGE,
+                member.dataDir() + "/member",
+                member.hasData()
+                        ? "the restored data; the current data is kept next to it"
+                        : "the restored data",
+                step("replace.sh", args.deadline(), member.dataDir(), member.walDir()));
+    }
+
+    Act start() {
+        return Act.quiet(
+                Act.Kind.CHANGE, member.unit(), "start in the new cluster", service("start"));
+    }
+
+    private static Step step(String script, Duration deadline, String... parameters) {
+        return new Step.Run(
+                Script.of(
+                        ScriptFactory.text(RestoreActs.class, script),
+                        deadline,
+                        ScriptFactory.values(Stream.of(parameters))));
+    }
+
+    private Step service(String verb) {
+        String seconds = Long.toString(Math.max(1, args.deadline().toSeconds()));
+        return MemberScripts.start(
+                args.deadline().multipliedBy(2).plus(MARGIN),
+                member.unit(),
+                seconds,
+                verb,
+                "",
+                seconds,
+                "");
+    }
+
+    /**
+     * Adds environment variables to a step. Each run recomputes them, so they are not part of the
+     * plan.
+     */
+    static Step with(Map<String, String> variables, Step step) {
+        if (!(step instanceof Step.Run(Script script))) {
+            return step;
+        }
+        LinkedHashMap<String, Value> environment = new LinkedHashMap<>(script.environment());
+        variables.forEach((name, value) -> environment.put(name, new Value.Text(value)));
+        return new Step.Run(
+                new Script(script.text(), script.parameters(), environment, script.deadline()));
+    }
+}

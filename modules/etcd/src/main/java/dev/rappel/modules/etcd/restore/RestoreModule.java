@@ -1,0 +1,253 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.snapshot.SnapshotReader;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import net.schmizz.sshj.common.Message;
+
+/** Restores a member of a new cluster from a snapshot. */
+public final class RestoreModule implements Module<RestoreArguments, RestoreModule.State> {
+    /**
+     * The observed state of the member.
+     *
+     * @param splits the serving members outside the new cluster
+     */
+    record State(MemberToRestore member, SnapshotSummary snapshot, List<ClusterProblem> splits) {
+        State {
+            splits = List.copyOf(splits);
+        }
+
+        State with(MemberToRestore changed) {
+            return new State(changed, snapshot, splits);
+        }
+    }
+
+    public static final ModuleSpec<RestoreArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.restore",
+                            RestoreArguments.class,
+                            """
+                            Restores the member from a snapshot into a new cluster. The host's own etcdutl or \
+                            etcdctl stages the data next to the current data; then the member is stopped, its \
+                            old data is renamed and kept, and it is started. It serves once a majority of the \
+                            new cluster runs. All hosts do this at the same time, with the shared values that \
+                            `etcd.restore_preflight` returns.\
+                            """,
+                            """
+                            - name: Start the new cluster
+                              etcd.restore:
+                                snapshot: backups/etcd-prod.db
+                                members: "{{restore.members}}"
+                                token: "{{restore.token}}"
+                                bump_revision: "{{restore.bump_revision}}"
+                              become: true
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "kept",
+                                    ValueType.Simple.TEXT,
+                                    "The directory that keeps the member's previous data; empty if it had none."));
+
+    private final MemberDiscovery discovery;
+    private final SnapshotReader snapshots;
+
+    public RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots) {
+        this.discovery = discovery;
+        this.snapshots = snapshots;
+    }
+
+    @Override
+    public ModuleSpec<RestoreArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<RestoreArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            MemberToRestore member =
+                    MemberToRestore.on(host, discovery, call.args().access().unit());
+            return new State(
+                    member,
+                    snapshots.open(SnapshotArgument.of(call)),
+                    splits(host, member, call.args()));
+        });
+    }
+
+    /** Staging takes time, in which members that the preflight found down may have come back. */
+    private static List<ClusterProblem> splits(
+            HostAccess host, MemberToRestore member, RestoreArguments args)
+            throws Failure, InterruptedException {
+        if (args.stage() || member.isRestored(args.token())) {
+            return List.of();
+        }
+        List<MemberToRestore> own = List.of(member);
+        // Only the preflight knows the other hosts' member ids; here their names stand in for
+        // those.
+        Set<String> names = ExcludedMember.urlsByName(args.members()).keySet();
+        List<ExcludedMember> excluded =
+                ExcludedMember.of(own, args.members(), Map.of()).stream()
+                        .filter(other -> !names.contains(other.name()))
+                        .toList();
+        return ExcludedMemberProbe.all(
+                        excluded,
+                        List.of(host),
+                        args.access(),
+                        listed -> names.contains(listed.name()),
+                        QuorumProbe.RECHECK_TIMEOUT)
+                .stream()
+                .filter(probe -> probe.finding() == ExcludedMemberProbe.Finding.SERVES)
+                .flatMap(probe -> probe.problem(own).stream())
+                .toList();
+    }
+
+    @Override
+    public State predict(State observed, ModuleCall<RestoreArguments> call, List<Act> earlier) {
+        MemberToRestore member = observed.member;
+        return earlier.stream().anyMatch(act -> act.subject().equals(member.stagingDirectory()))
+                ? observed.with(member.prepared(call.args().token()))
+                : observed;
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<RestoreArguments> call) {
+        MemberToRestore member = state.member;
+        Optional<ClusterProblem> hindrance = member.blocker();
+        if (hindrance.isPresent()) {
+            return new Change.Blocked<>(hindrance.get().seen(), hindrance.get().help());
+        }
+        if (!state.splits.isEmpty()) {
+            return new Change.Blocked<>(
+                    ClusterProblem.seen(state.splits), ClusterProblem.help(state.splits));
+        }
+        String token = call.args().token();
+        RestoreActs restoreActs = new RestoreActs(member, call.args(), state.snapshot);
+        boolean restored = member.isRestored(token);
+        List<Act> acts = new ArrayList<>();
+        if (!restored && !member.isPrepared(token)) {
+            acts.add(restoreActs.prepare());
+        }
+        if (!call.args().stage()) {
+            if (!restored && member.isRunning()) {
+                acts.add(restoreActs.stop());
+            }
+            if (!restored) {
+                acts.add(restoreActs.replace());
+            }
+            if (!restored || !member.isRunning()) {
+                acts.add(restoreActs.start());
+            }
+        }
+        if (acts.isEmpty()) {
+            return new Change.None<>();
+        }
+        return call.args().stage()
+                ? new Change.Some<>(acts, state.with(member.prepared(token)), Set.of())
+                : new Change.Some<>(acts, state.with(member.restored(token)), Set.of("kept"));
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
+            throws Failure, InterruptedException {
+        boolean isDataAct = act.subject().startsWith("/");
+        Map<String, String> variables = isDataAct ? variables(host, call) : Map.of();
+        for (Step step : act.steps()) {
+            ScriptResult reply = StepRunner.run(host, RestoreActs.with(variables, step));
+            if (!reply.ok()) {
+                throw isDataAct
+                        ? StepRunner.failure(act.subject() + " could not be created", reply)
+                        : JournalExplainer.failure(host.name(), act.subject(), reply);
+            }
+        }
+        return ModuleCall.nothing();
+    }
+
+    /** The values that the scripts record with the restored data. */
+    private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
+            throws Failure, InterruptedException {
+        Set<String> ancestors =
+                new TreeSet<>(
+                        MemberToRestore.on(host, discovery, call.args().access().unit())
+                                .data()
+                                .lineage());
+        snapshots.open(SnapshotArgument.of(call)).cluster().ifPresent(ancestors::add);
+        return Map.of(
+                "token",
+                call.args().token(),
+                "bump",
+                Long.toString(call.args().bumpRevision()),
+                "ancestors",
+                String.join(" ", ancestors));
+    }
+
+    /**
+     * Probes only the host's own member, because others may already run in the new cluster. Members
+     * without a quorum serve no clients, so all of them may be stopped at once.
+     */
+    @Override
+    public GuardVerdict guard(HostAccess host, ModuleCall<RestoreArguments> call, Act act)
+            throws InterruptedException {
+        if (call.args().whileServing()) {
+            return GuardVerdict.UNCONDITIONAL;
+        }
+        QuorumProbe probe = QuorumProbe.at(host, call.args().access(), QuorumProbe.RECHECK_TIMEOUT);
+        return probe.allowsStop()
+                ? GuardVerdict.UNCONDITIONAL
+                : new GuardVerdict.Denied(
+                        probe.serves()
+                                ? "the cluster is serving again"
+                                : QuorumProbe.explain(List.of(probe)),
+                        QuorumProbe.OVERRIDE_HELP,
+                        ModuleCall.nothing());
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<RestoreArguments> call, Change.Some<State> change) {
+        MemberToRestore member = before.member;
+        return call.args().stage()
+                ? new Undo.Steps(
+                        List.of(ScriptFactory.step("rm -rf -- \"$1\"", member.stagingDirectory())))
+                : new Undo.Impossible(
+                        "all members must return to the old data together; it is kept in "
+                                + member.dataDir());
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<RestoreArguments> call) {
+        return new ResultBuilder().put("kept", state.member.kept().orElse("")).fields();
+    }
+
+    @Override
+    public Optional<Message> message(State state, ModuleCall<RestoreArguments> call) {
+        return state.member
+                .kept()
+                .filter(_ -> call.done().isPresent() && !call.args().stage())
+                .map(kept ->
+                        new Message(new Value.Text("the previous data is kept in " + kept), 0));
+    }
+}

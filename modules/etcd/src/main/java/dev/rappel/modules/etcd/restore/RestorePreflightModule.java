@@ -1,0 +1,218 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.snapshot.SnapshotReader;
+import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import net.schmizz.sshj.common.Message;
+
+/**
+ * Checks that a snapshot can be restored on the hosts of a play, and reports the resulting cluster
+ * and the data loss.
+ */
+public final class RestorePreflightModule
+        implements ReadOnlyModule<RestorePreflightArguments, RestorePreflightModule.State> {
+    /**
+     * The observed state of the cluster.
+     *
+     * @param quorum the probes of the hosts' members
+     * @param excluded the probes of the excluded members
+     */
+    record State(
+            RestoredCluster cluster, List<QuorumProbe> quorum, List<ExcludedMemberProbe> excluded) {
+        State {
+            quorum = List.copyOf(quorum);
+            excluded = List.copyOf(excluded);
+        }
+    }
+
+    public static final ModuleSpec<RestorePreflightArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.restore_preflight",
+                            RestorePreflightArguments.class,
+                            """
+                            Checks that a snapshot can be restored on the hosts of the play: the snapshot is \
+                            intact and readable, each host has a matching etcd version and enough free space, \
+                            and no quorum is serving, including among members outside the play. The hosts and \
+                            the snapshot must belong to one cluster. Reports the snapshot's contents and the \
+                            data loss. The result holds the arguments for `etcd.restore`; after an interrupted \
+                            run, it describes the same cluster again.\
+                            """,
+                            """
+                            - name: Check the snapshot and the hosts
+                              etcd.restore_preflight:
+                                snapshot: backups/etcd-prod.db
+                              become: true
+                              run_once: true
+                              register: restore
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "members",
+                                    ValueType.Simple.TEXT,
+                                    "The members and their peer URLs, in `--initial-cluster` format."),
+                            new DeclaredOutput(
+                                    "token", ValueType.Simple.TEXT, "The new cluster's token."),
+                            new DeclaredOutput(
+                                    "bump_revision",
+                                    ValueType.Simple.INT,
+                                    "How far the revision is bumped; 0 if a host's restore tool does not support it."),
+                            new DeclaredOutput(
+                                    "revision",
+                                    ValueType.Simple.INT,
+                                    "The newest revision in the snapshot."));
+
+    private final MemberDiscovery discovery;
+    private final SnapshotReader snapshots;
+
+    public RestorePreflightModule(MemberDiscovery discovery, SnapshotReader snapshots) {
+        this.discovery = discovery;
+        this.snapshots = snapshots;
+    }
+
+    @Override
+    public ModuleSpec<RestorePreflightArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<RestorePreflightArguments> call) {
+        return new ObservationMethod.Direct<>(host -> inspect(host, call));
+    }
+
+    @Override
+    public boolean choosesPhase() {
+        return true;
+    }
+
+    private State inspect(HostAccess host, ModuleCall<RestorePreflightArguments> call)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections =
+                MemberAccessByHost.of(call, RestorePreflightArguments::access);
+        SnapshotSummary snapshot = snapshots.open(SnapshotArgument.of(call));
+        List<MemberToRestore> members =
+                Parallel.all(
+                        host.partitionHosts(),
+                        h -> MemberToRestore.on(h, discovery, connections.of(h).unit()));
+        // The play may cover only some of the hosts, so one member with a quorum means that the
+        // cluster
+        // serves.
+        List<QuorumProbe> quorum =
+                Parallel.all(
+                        host.partitionHosts(),
+                        h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.FULL_TIMEOUT));
+        RestoredCluster cluster =
+                RestoredCluster.of(
+                        snapshot,
+                        members,
+                        quorum.stream().anyMatch(QuorumProbe::serves),
+                        call.args().whileServing(),
+                        Instant.now());
+        return new State(
+                call.resumedText("token")
+                        .map(RestoreToken::new)
+                        .map(cluster::resuming)
+                        .orElse(cluster),
+                quorum,
+                ExcludedMemberProbe.all(
+                        ExcludedMember.of(
+                                members, cluster.initialCluster(), call.excludedHosts().get()),
+                        host.partitionHosts(),
+                        connections,
+                        listed ->
+                                ExcludedMember.isIncluded(
+                                        listed, members, cluster.initialCluster()),
+                        QuorumProbe.FULL_TIMEOUT));
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<RestorePreflightArguments> call) {
+        RestoredCluster cluster = state.cluster;
+        if (cluster.isDone() || call.done().isPresent()) {
+            return new Change.None<>();
+        }
+        List<ClusterProblem> problems = new ArrayList<>();
+        new ClusterLineage(cluster.members())
+                .problem(cluster.snapshot(), call.args().fromCluster())
+                .ifPresent(problems::add);
+        state.excluded.forEach(probe -> probe.problem(cluster.members()).ifPresent(problems::add));
+        problems.addAll(cluster.problems());
+        if (call.resumed().isPresent()) {
+            problems.addAll(cluster.resumeProblems());
+        }
+        if (!problems.isEmpty()) {
+            return new Change.Blocked<>(
+                    ClusterProblem.seen(problems), ClusterProblem.help(problems));
+        }
+        if (cluster.lacksMembers()) {
+            return new Change.None<>();
+        }
+        if (cluster.serves() && !call.args().whileServing()) {
+            return new Change.Blocked<>(
+                    "the cluster serves on %s: a restore would stop it, and lose all writes since the snapshot was taken"
+                            .formatted(
+                                    state.quorum.stream()
+                                            .filter(QuorumProbe::serves)
+                                            .map(QuorumProbe::host)
+                                            .collect(Collectors.joining(", "))),
+                    QuorumProbe.OVERRIDE_HELP);
+        }
+        List<QuorumProbe> inconclusive = QuorumProbe.inconclusive(state.quorum);
+        if (!inconclusive.isEmpty() && !call.args().whileServing()) {
+            return new Change.Blocked<>(
+                    QuorumProbe.explain(inconclusive),
+                    "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
+        }
+        return new Change.Some<>(RestoreNotices.of(cluster, state.excluded), state, Set.of());
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<RestorePreflightArguments> call) {
+        return new ResultBuilder()
+                .put("members", state.cluster.initialCluster())
+                .put("token", state.cluster.token().text())
+                .put("bump_revision", state.cluster.bumpRevision())
+                .put("revision", state.cluster.snapshot().revision())
+                .fields();
+    }
+
+    /**
+     * Reports the snapshot's age. It cannot be part of the plan, because it changes before the plan
+     * is applied.
+     */
+    @Override
+    public Optional<Message> message(State state, ModuleCall<RestorePreflightArguments> call) {
+        if (state.cluster.isDone()) {
+            return Optional.empty();
+        }
+        Duration age = Duration.between(state.cluster.snapshot().time(), Instant.now());
+        String ageText =
+                age.toDays() > 1
+                        ? QuantityText.count(age.toDays(), "day")
+                        : age.toHours() > 1
+                                ? QuantityText.count(age.toHours(), "hour")
+                                : QuantityText.count(Math.max(0, age.toMinutes()), "minute");
+        return Optional.of(new Message(new Value.Text("the snapshot is " + ageText + " old"), 0));
+    }
+}

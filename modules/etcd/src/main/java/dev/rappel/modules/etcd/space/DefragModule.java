@@ -1,0 +1,225 @@
+package dev.rappel.modules.etcd.space;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.host.restart.RestartGuard;
+import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Defragments a member's database if enough of it is unused. */
+public final class DefragModule implements Module<DefragArguments, DefragModule.State> {
+    /**
+     * The state of the member's database file.
+     *
+     * @param due whether it needs defragmenting
+     * @param free the free disk space in bytes; empty if unknown or not needed
+     */
+    public record State(long size, long unused, boolean due, OptionalLong free) {}
+
+    public static final ModuleSpec<DefragArguments> SPEC =
+            ModuleSpec.of(
+                            "etcd.defrag",
+                            DefragArguments.class,
+                            """
+                            Defragments the member's database if enough of it is unused, \
+                            returning the space to the file system. The member serves no \
+                            requests meanwhile, so the quorum is checked first and a leader \
+                            transfers leadership. Deleted keys and old revisions count as unused \
+                            only after the history is compacted: see `etcd.compaction`.\
+                            """,
+                            """
+                            - name: Defragment the database
+                              etcd.defrag:
+                                gain: 500MB
+                              become: true
+                            """)
+                    .results(
+                            new DeclaredOutput(
+                                    "size",
+                                    ValueType.Simple.INT,
+                                    "The size of the database file in bytes."),
+                            new DeclaredOutput(
+                                    "unused",
+                                    ValueType.Simple.INT,
+                                    "The unused bytes in the database file."));
+
+    /**
+     * Before 3.5.37 etcd does not sync the rename that replaces the old file
+     * (server/storage/backend/backend.go), so a power failure could bring the old file back.
+     */
+    private static final String SYNC = "sync -f \"$1/member/snap\" 2>/dev/null || sync";
+
+    private static final String FREE =
+            "df -Pk -- \"$1/member/snap\" 2>/dev/null | { read -r _; read -r _ _ _ free _; echo \"$free\"; }";
+
+    /** The size of the next WAL segment, which etcd may preallocate during defragmentation. */
+    private static final long WAL_SEGMENT_BYTES = 64 << 20;
+
+    private static final long KIB = 1024;
+
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(5);
+
+    @Override
+    public ModuleSpec<DefragArguments> spec() {
+        return SPEC;
+    }
+
+    private static MemberAccessByHost connections(ModuleCall<DefragArguments> call) {
+        return MemberAccessByHost.of(call, DefragArguments::access);
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<DefragArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            MemberAccessByHost connections = connections(call);
+            try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+                MemberStatus status = rpc.status();
+                long unused = Math.max(0, status.dbSize() - status.dbInUse());
+                // A learner rejects both alarm and defragment requests.
+                boolean due =
+                        !status.learner()
+                                && (call.args().always()
+                                        || unused >= call.args().gain().bytes()
+                                        || rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace)
+                                        || DatabaseUsage.query(host, connections)
+                                                .filter(DatabaseUsage::isFragmented)
+                                                .isPresent());
+                return new State(
+                        status.dbSize(),
+                        unused,
+                        due,
+                        due ? free(host, connections) : OptionalLong.empty());
+            }
+        });
+    }
+
+    private static OptionalLong free(HostAccess host, MemberAccessByHost connections)
+            throws InterruptedException {
+        try {
+            String dataDir = MemberConnector.dataDir(host, connections);
+            String output = host.run(ScriptFactory.reading(FREE, dataDir)).out().strip();
+            return output.matches("[0-9]+")
+                    ? OptionalLong.of(Long.parseLong(output) * KIB)
+                    : OptionalLong.empty();
+        } catch (Failure unknown) {
+            return OptionalLong.empty();
+        }
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<DefragArguments> call) {
+        // Defragment only once per run, because clients keep writing.
+        if (call.done().isPresent() || !state.due) {
+            return new Change.None<>();
+        }
+        // A member that cannot write its WAL exits (server/etcdserver/raft.go).
+        long needed = state.size - state.unused + WAL_SEGMENT_BYTES;
+        if (state.free.orElse(needed) < needed) {
+            return new Change.Blocked<>(
+                    "defragmenting writes a second copy of the database: it needs %s on the member's disk, but only %s is free"
+                            .formatted(
+                                    QuantityText.size(needed),
+                                    QuantityText.size(state.free.orElseThrow())),
+                    "free up disk space, or compact the history first",
+                    Change.Lifted.BY_ACTS);
+        }
+        Act act =
+                new Act(
+                                Act.Kind.INTERRUPT,
+                                "database",
+                                "defragment",
+                                Optional.empty(),
+                                true,
+                                List.of())
+                        .declaring(
+                                List.of(
+                                        new Disruption(
+                                                new Disruption.Unit(call.args().access().unit()),
+                                                Disruption.Extent.TEMPORARY)));
+        return new Change.Some<>(List.of(act), state, Set.of("size", "unused"));
+    }
+
+    @Override
+    public GuardVerdict guard(HostAccess host, ModuleCall<DefragArguments> call, Act act)
+            throws Failure, InterruptedException {
+        return RestartGuard.forInterruption()
+                .ask(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<DefragArguments> call, Act act)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections = connections(call);
+        if (LeadershipTransfer.is(act)) {
+            var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
+            return ModuleCall.nothing();
+        }
+        String dataDir = MemberConnector.dataDir(host, connections);
+        Step sync = new Step.Run(Script.of(SYNC, SYNC_TIMEOUT, new Value.Text(dataDir)));
+        // Flushing dirty pages first shortens the time that the member is unavailable.
+        StepRunner.run(host, "the database was not defragmented", List.of(sync));
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            long before = rpc.status().dbSize();
+            try {
+                rpc.defragment(call.args().timeout());
+            } catch (Failure failure) {
+                throw TimeLimitHelp.of(failure, call.args().timeout(), DefragArguments.TIMEOUT);
+            }
+            StepRunner.run(
+                    host,
+                    "the defragmented database is in use, but may not survive a power failure yet",
+                    List.of(sync));
+            host.reportProgress(
+                    "%s → %s"
+                            .formatted(
+                                    QuantityText.size(before),
+                                    QuantityText.size(rpc.status().dbSize())));
+        }
+        return ModuleCall.nothing();
+    }
+
+    /** There is nothing to undo, because defragmenting does not change the data. */
+    @Override
+    public Undo undo(State before, ModuleCall<DefragArguments> call, Change.Some<State> change) {
+        return new Undo.Nothing();
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<DefragArguments> call) {
+        return new ResultBuilder().put("size", state.size).put("unused", state.unused).fields();
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
+    }
+}

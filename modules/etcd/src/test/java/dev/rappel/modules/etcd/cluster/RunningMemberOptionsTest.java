@@ -1,0 +1,103 @@
+package dev.rappel.modules.etcd.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.testkit.LocalHost;
+import org.junit.jupiter.api.Test;
+
+/** Messages about a member that does not run. */
+final class RunningMemberOptionsTest {
+    /** As 3.6.14 ended on the data of a 3.7. */
+    private static final String TOO_OLD =
+            """
+            Starting etcd.service - etcd...
+            {"level":"error","msg":"bootstrap failed","error":"version \\"3.7.0\\" is not supported"}
+            {"level":"fatal","msg":"discovery failed","error":"version \\"3.7.0\\" is not supported"}
+            etcd.service: Main process exited, code=exited, status=1/FAILURE
+            """;
+
+    /** As a new member of 3.7.1 ended that was added while the downgrade to 3.6 was enabled. */
+    private static final String NO_ENTRY =
+            """
+            Starting etcd.service - etcd...
+            {"level":"fatal","msg":"discovery failed","error":"incompatible with current running cluster"}
+            etcd.service: Main process exited, code=exited, status=1/FAILURE
+            """;
+
+    @Test
+    void explains_a_member_that_cannot_join_during_a_downgrade() {
+        assertThat(down("failed", NO_ENTRY).help())
+                .contains("cannot join while a downgrade is enabled", "etcd-downgrade-cancel.yml");
+    }
+
+    @Test
+    void a_binary_too_old_for_its_data_gets_the_rollback_as_help() {
+        Failure down = down("failed");
+        assertThat(down.why()).contains("has no process: discovery failed", "is not supported");
+        assertThat(down.help()).contains("etcd-downgrade-cancel.yml").doesNotContain("etcd_unit");
+    }
+
+    @Test
+    void a_cleanly_stopped_member_has_no_fatal_message() {
+        Failure down = down("inactive");
+        assertThat(down.why()).isEqualTo("the unit etcd has no process");
+        assertThat(down.help()).contains("systemctl status etcd", "etcd_unit");
+    }
+
+    @Test
+    void explains_how_to_start_a_unit_that_hit_its_start_limit() {
+        String log =
+                """
+                Starting etcd.service - etcd...
+                {"level":"fatal","msg":"listen failed","error":"address in use"}
+                etcd.service: Start request repeated too quickly.
+                """;
+        assertThat(down("failed", log).help())
+                .contains(
+                        "systemctl status etcd", "systemctl reset-failed etcd && systemctl start");
+    }
+
+    @Test
+    void only_a_unit_that_systemd_reports_as_down_counts_as_not_running() {
+        assertThat(MemberReason.of(down("inactive"))).isEqualTo(MemberReason.NOT_RUNNING);
+        assertThat(MemberReason.of(down("activating"))).isEqualTo(MemberReason.NOT_RUNNING);
+        assertThat(MemberReason.of(down("active"))).isEqualTo(MemberReason.PROCESS_NOT_FOUND);
+        assertThat(MemberReason.of(query("false", "", ""))).isEqualTo(MemberReason.UNKNOWN);
+    }
+
+    private static Failure down(String state) {
+        return down(state, TOO_OLD);
+    }
+
+    private static Failure down(String state, String log) {
+        return query("echo MainPID=0", state, log);
+    }
+
+    private static Failure query(String show, String state, String log) {
+        LocalHost host =
+                new LocalHost() {
+                    @Override
+                    public ScriptResult run(Script script) throws InterruptedException {
+                        String before =
+                                """
+                                systemctl() { case $1 in show) %s ;; *) echo %s ;; esac; }
+                                journalctl() { cat <<'X'
+                                %sX
+                                }
+                                """
+                                        .formatted(show, state, log);
+                        return super.run(
+                                new Script(
+                                        before + script.text(),
+                                        script.parameters(),
+                                        script.environment(),
+                                        script.deadline()));
+                    }
+                };
+        return catchThrowableOfType(Failure.class, () -> RunningMemberOptions.of(host, "etcd"));
+    }
+}

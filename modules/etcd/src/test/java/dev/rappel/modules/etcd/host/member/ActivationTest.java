@@ -1,0 +1,132 @@
+package dev.rappel.modules.etcd.host.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.module.Step;
+import dev.rappel.testkit.LocalHost;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A program is replaced and put back, however its name leads to it. */
+class ActivationTest {
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    private final LocalHost host = new LocalHost();
+    @TempDir private Path folder;
+    private Path name;
+    private Path kept;
+    private Path staged;
+
+    @BeforeEach
+    void there_is_a_new_program() throws Exception {
+        name = folder.resolve("etcd");
+        kept = folder.resolve("etcd.3.7.1");
+        staged = Files.writeString(folder.resolve("staged"), "3.6.14");
+    }
+
+    private void activate() throws Exception {
+        step(
+                MemberScripts.run(
+                        "activate.sh", SOON, name.toString(), staged.toString(), kept.toString()));
+        assertThat(name).hasContent("3.6.14").isRegularFile();
+        assertThat(Files.isSymbolicLink(name)).isFalse();
+    }
+
+    private void deactivate() throws Exception {
+        step(MemberScripts.run("deactivate.sh", SOON, name.toString(), kept.toString()));
+    }
+
+    private void step(Step step) throws Exception {
+        var _ = MemberScripts.one(host, "it was not done", step);
+    }
+
+    @Test
+    void a_plain_program_stays_under_the_other_name() throws Exception {
+        Files.writeString(name, "3.7.1");
+        activate();
+        assertThat(kept).hasContent("3.7.1");
+        deactivate();
+        deactivate();
+        assertThat(name).hasContent("3.7.1");
+        assertThat(kept).doesNotExist();
+    }
+
+    @Test
+    void one_that_could_not_be_replaced_is_put_back_too() throws Exception {
+        Files.writeString(name, "3.7.1");
+        Files.createLink(kept, name);
+        step(MemberScripts.run("deactivate.sh", SOON, name.toString(), kept.toString(), "stays"));
+        assertThat(kept).hasContent("3.7.1");
+        deactivate();
+        assertThat(name).hasContent("3.7.1");
+        assertThat(kept).doesNotExist();
+    }
+
+    @Test
+    void a_link_to_the_very_file_that_has_the_other_name_comes_back_as_a_link() throws Exception {
+        Files.writeString(kept, "3.7.1");
+        Files.createSymbolicLink(name, Path.of("etcd.3.7.1"));
+        activate();
+        assertThat(kept).hasContent("3.7.1");
+        deactivate();
+        deactivate();
+        assertThat(Files.readSymbolicLink(name)).isEqualTo(Path.of("etcd.3.7.1"));
+        assertThat(kept).hasContent("3.7.1").isRegularFile();
+        activate();
+        deactivate();
+        assertThat(name).hasContent("3.7.1");
+    }
+
+    @Test
+    void a_link_into_a_folder_of_one_version_stays_under_the_other_name() throws Exception {
+        Path old = Files.createDirectory(folder.resolve("v3.7.1")).resolve("etcd");
+        Files.writeString(old, "3.7.1");
+        Files.createSymbolicLink(name, Path.of("v3.7.1/etcd"));
+        activate();
+        deactivate();
+        assertThat(Files.readSymbolicLink(name)).isEqualTo(Path.of("v3.7.1/etcd"));
+    }
+
+    private void turn(Path link, String to) throws Exception {
+        step(
+                MemberScripts.run(
+                        "place.sh",
+                        SOON,
+                        name.toString(),
+                        staged.toString(),
+                        kept.toString(),
+                        link.toString(),
+                        to));
+        step(MemberScripts.run("link.sh", SOON, link.toString(), to));
+    }
+
+    @Test
+    void a_link_by_which_people_switch_versions_is_turned_and_stays_one() throws Exception {
+        Path old = Files.createDirectory(folder.resolve("v3.7.1"));
+        Files.writeString(old.resolve("etcd"), "3.7.1");
+        Files.writeString(old.resolve("etcd.conf"), "name: a");
+        Path current = Files.createSymbolicLink(folder.resolve("current"), Path.of("v3.7.1"));
+        Files.createSymbolicLink(name, Path.of("current/etcd"));
+        turn(current, "v3.6.14");
+        turn(current, "v3.6.14");
+        assertThat(name).hasContent("3.6.14");
+        assertThat(Files.readSymbolicLink(name)).isEqualTo(Path.of("current/etcd"));
+        assertThat(Files.readSymbolicLink(current)).isEqualTo(Path.of("v3.6.14"));
+        assertThat(current.resolve("etcd.conf")).hasContent("name: a");
+        assertThat(old.resolve("etcd")).hasContent("3.7.1");
+        assertThat(kept).hasContent("3.7.1");
+        for (int i = 0; i < 2; i++) {
+            step(MemberScripts.run("link.sh", SOON, current.toString(), "v3.7.1"));
+            step(
+                    MemberScripts.run(
+                            "unplace.sh", SOON, current.toString(), "v3.6.14", kept.toString()));
+        }
+        assertThat(name).hasContent("3.7.1");
+        assertThat(folder.resolve("v3.6.14")).doesNotExist();
+        assertThat(kept).doesNotExist();
+    }
+}

@@ -1,0 +1,171 @@
+package dev.rappel.modules.etcd.host.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.testkit.LocalHost;
+import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Log files with entries as 3.5.33 writes them, and their unused rest. */
+final class UnreadableWalEntriesTest {
+    @TempDir Path log;
+
+    /** The entry 300, whose request has a number of nine bytes, as etcd's have. */
+    private static final byte[] REQUEST = {
+        0x08,
+        0,
+        0x10,
+        2,
+        0x18,
+        (byte) 0xac,
+        2,
+        0x22,
+        (byte) 0x85,
+        1,
+        0x08,
+        (byte) 0x81,
+        (byte) 0x82,
+        (byte) 0x83,
+        (byte) 0x84,
+        (byte) 0x85,
+        (byte) 0x86,
+        (byte) 0x87,
+        (byte) 0x88,
+        0x71,
+        0x12,
+        3,
+        'P',
+        'U',
+        'T',
+        0x1a,
+        0x0a
+    };
+
+    private void write(String name, byte[]... parts) throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.write(new byte[100]);
+        for (byte[] part : parts) {
+            all.write(part);
+        }
+        all.write(new byte[1000]);
+        Files.write(log.resolve(name), all.toByteArray());
+    }
+
+    private static byte[] text(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private long newest() throws Exception {
+        return UnreadableWalEntries.newest(
+                new LocalHost(), log.toString(), UnreadableWalEntries.METADATA, 0);
+    }
+
+    @Test
+    void the_newest_request_tells_its_place_in_the_log() throws Exception {
+        write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
+        write("0000000000000002-0000000000000200.wal", text("nothing of that kind"));
+        assertThat(newest()).isEqualTo(300);
+    }
+
+    @Test
+    void a_log_without_any_is_fine_and_so_is_a_key_that_is_called_like_one() throws Exception {
+        write("0000000000000001-0000000000000100.wal", text("a key"));
+        assertThat(newest()).isZero();
+        write("0000000000000001-0000000000000100.wal", text("x".repeat(60) + "/0/version"));
+        assertThat(newest()).isZero();
+    }
+
+    @Test
+    void only_the_first_patches_of_3_7_end_on_them() {
+        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.7.3").orElseThrow())).isTrue();
+        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.7.4").orElseThrow()))
+                .isFalse();
+        assertThat(UnreadableWalEntries.isAffected(VersionNumber.parse("3.6.1").orElseThrow()))
+                .isFalse();
+    }
+
+    @Test
+    void a_program_that_was_put_there_by_hand_and_would_end_on_them_is_not_started()
+            throws Exception {
+        write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
+        assertThat(hindrance("3.7.1", "-"))
+                .hasValueSatisfying(problem -> {
+                    assertThat(problem.what()).contains("3.7.1 is installed, which crashes");
+                    assertThat(problem.help()).contains("3.7.4", "etcd-downgrade-cancel");
+                });
+        assertThat(hindrance("3.7.4", "-")).isEmpty();
+        String later = "0000000000000002-0000000000000200.snap";
+        assertThat(hindrance("3.7.1", later)).as("a start begins at " + later).isEmpty();
+    }
+
+    @Test
+    void keys_of_etcd_2_are_found_in_the_log_and_in_the_newest_snapshot() throws Exception {
+        Path data = log.resolve("d");
+        Files.createDirectories(data.resolve("member/snap"));
+        write("0000000000000001-0000000000000100.wal", REQUEST, text("/0/version"));
+        assertThat(keysOfEtcd2(data, "-")).isEmpty();
+        write("0000000000000001-0000000000000100.wal", REQUEST, text("/1/coreos.com"));
+        assertThat(keysOfEtcd2(data, "-")).isPresent();
+        String later = "0000000000000002-0000000000000200.snap";
+        Files.writeString(data.resolve("member/snap/" + later), "\"Path\":\"/0/members\"");
+        assertThat(keysOfEtcd2(data, later)).isEmpty();
+        Files.writeString(data.resolve("member/snap/" + later), "\"Path\":\"/1/coreos.com\"");
+        assertThat(keysOfEtcd2(data, later)).isPresent();
+    }
+
+    /** As a member with enable-v2 logs each time when somebody asks for its health. */
+    @Test
+    void questions_by_the_interface_of_etcd_2_are_found_in_the_log() throws Exception {
+        byte[] start = Arrays.copyOf(REQUEST, REQUEST.length - 6);
+        write(
+                "0000000000000001-0000000000000100.wal",
+                start,
+                new byte[] {4, 'Q', 'G', 'E', 'T', 0x1a, 0, 0x22, 0});
+        assertThat(keysOfEtcd2(Files.createDirectory(log.resolve("d")), "-")).isPresent();
+    }
+
+    /** A container may have its own names for folders. */
+    @Test
+    void a_log_that_cannot_be_read_tells_nothing_of_keys_of_etcd_2() throws Exception {
+        log = log.resolve("elsewhere");
+        assertThat(keysOfEtcd2(log, "-")).isEmpty();
+    }
+
+    private Optional<HostProblem> keysOfEtcd2(Path data, String snapshot) throws Exception {
+        return V2KeysCheck.problem(
+                new LocalHost(),
+                TestMember.of(
+                        "program etcd 00 3.5.36 - /bin/etcd",
+                        "pid 7",
+                        "exe_version 3.5.36",
+                        TestMember.unit("[Service]\nExecStart=/bin/etcd --wal-dir " + log + "\n"),
+                        "data " + snapshot + " 0 0 open " + data),
+                new MinorVersion(3, 6));
+    }
+
+    /** Of a member that runs 3.6. */
+    private Optional<HostProblem> hindrance(String installed, String snapshot) throws Exception {
+        return RestartBlockers.unreadableLog(
+                new LocalHost(),
+                TestMember.of(
+                        "program etcd 11 " + installed + " - /bin/etcd",
+                        "pid 7",
+                        "exe_version 3.6.14",
+                        "environ ETCD_DATA_DIR=/d",
+                        TestMember.unit(
+                                "[Service]\nExecStart=/bin/etcd --data-dir /d --wal-dir "
+                                        + log
+                                        + "\n"),
+                        "data " + snapshot + " 0 0 open /d"));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.rappel.modules.etcd.host.options;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.junit.jupiter.api.Test;
+
+/** Configurations that were those of another version before. */
+final class ConfigTranslationModuleTest {
+    private static final String BEFORE = "[Service]\nExecStart=/bin/etcd --raft-read-timeout=9s\n";
+    private static final String OF_34 = "[Service]\nExecStart=/bin/etcd --debug\n";
+
+    private static Change<DiscoveredMember> change(boolean translate, String... lines) {
+        return change("3.4", "3.5", translate, lines);
+    }
+
+    private static Change<DiscoveredMember> change(
+            String from, String to, boolean translate, String... lines) {
+        ConfigTranslationArguments args =
+                new ConfigTranslationArguments(
+                        "etcd",
+                        VersionNumber.parse(from),
+                        VersionNumber.parse(to).orElseThrow(),
+                        translate);
+        return new ConfigTranslationModule(BinaryVersionCache.none())
+                .diff(TestMember.of(lines), ModuleCall.of(args));
+    }
+
+    @Test
+    void what_stood_in_its_files_comes_back() {
+        byte[] before = BEFORE.getBytes(StandardCharsets.UTF_8);
+        String past =
+                "past 3.5 "
+                        + Sha256.of(OF_34.getBytes(StandardCharsets.UTF_8))
+                        + " ="
+                        + Base64.getEncoder().encodeToString(before)
+                        + " /etc/systemd/system/etcd.service";
+        assertThat(change(false, TestMember.unit(OF_34), past))
+                .isInstanceOfSatisfying(
+                        Change.Some.class,
+                        some ->
+                                assertThat(some.acts().toString())
+                                        .contains(
+                                                "restored as it was for etcd 3.5",
+                                                "raft-read-timeout"));
+        assertThat(change(false, TestMember.unit(BEFORE), past)).isInstanceOf(Change.None.class);
+    }
+
+    @Test
+    void what_was_kept_on_the_way_down_from_a_version_does_not_count_on_the_way_down_to_it() {
+        String[] lines = {
+            TestMember.unit(
+                    "[Service]\nExecStart=/bin/etcd --feature-gates=FastLeaseKeepAlive=true\n"),
+            "went 3.6 3.5",
+            "past 3.6 00 - /etc/systemd/system/etcd.service.d/zz-rappel.conf"
+        };
+        assertThat(change("3.7", "3.6", true, lines)).isInstanceOf(Change.Some.class);
+        assertThat(change("3.5", "3.6", true, lines)).isInstanceOf(Change.None.class);
+        lines[1] = "";
+        assertThat(change("3.7", "3.6", true, lines))
+                .as("early notes do not tell where it went")
+                .isInstanceOf(Change.Some.class);
+    }
+
+    @Test
+    void what_may_be_written_for_either_version_is_left_as_it_is() {
+        assertThat(change(true, TestMember.unit(OF_34))).isInstanceOf(Change.Some.class);
+        assertThat(change(false, TestMember.unit(OF_34))).isInstanceOf(Change.None.class);
+    }
+}

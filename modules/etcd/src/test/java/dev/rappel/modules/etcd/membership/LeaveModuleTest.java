@@ -1,0 +1,87 @@
+package dev.rappel.modules.etcd.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.testkit.LocalHost;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.QuorumGuard;
+import dev.rappel.modules.etcd.host.TestMember;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class LeaveModuleTest {
+    private final LeaveModule module = new LeaveModule(TestMember.discovery());
+
+    @Test
+    void the_only_member_stays() {
+        assertThat(change(0)).isInstanceOf(Change.Blocked.class);
+        assertThat(change(2)).isInstanceOf(Change.Blocked.class);
+    }
+
+    @Test
+    void a_learner_may_always_leave() {
+        assertThat(change(2, true)).isInstanceOf(Change.Some.class);
+    }
+
+    @Test
+    void one_of_two_is_removed_before_it_is_stopped() {
+        assertThat(((Change.Some<?>) change(1)).acts().getFirst().steps()).isEmpty();
+        assertThat(((Change.Some<?>) change(3)).acts().getFirst().steps()).hasSize(1);
+    }
+
+    @Test
+    void one_of_two_may_leave_while_both_are_healthy_and_the_other_one_leads() {
+        ClusterState pair = LostMemberSearchTest.cluster(2, Set.of());
+        assertThat(verdict(pair, "h2")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(verdict(pair, "h1"))
+                .isInstanceOfSatisfying(
+                        GuardVerdict.Denied.class,
+                        denied -> assertThat(denied.remedy()).isPresent());
+        assertThat(verdict(LostMemberSearchTest.cluster(2, Set.of(1L)), "h2"))
+                .isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(verdict(LostMemberSearchTest.cluster(4, Set.of(1L)), "h2"))
+                .isInstanceOf(GuardVerdict.Denied.class);
+    }
+
+    /** Which leads by then: the one that leaves ends before it has answered, if it is slow. */
+    @Test
+    void the_one_that_stays_is_asked_to_remove_the_other() throws Exception {
+        ClusterState pair = LostMemberSearchTest.cluster(2, Set.of());
+        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"), called("h1"))).name())
+                .isEqualTo("h1");
+        assertThat(MembershipChange.coordinator(pair, List.of(called("h2"))).name()).isEqualTo("h2");
+    }
+
+    private static HostAccess called(String name) {
+        return new LocalHost() {
+            @Override
+            public String name() {
+                return name;
+            }
+        };
+    }
+
+    private static GuardVerdict verdict(ClusterState cluster, String host) {
+        return LeaveModule.ofTwo(
+                (GuardVerdict.Denied) QuorumGuard.judge(cluster, host), cluster, host);
+    }
+
+    private Change<LeaveModule.State> change(int voters) {
+        return change(voters, false);
+    }
+
+    private Change<LeaveModule.State> change(int voters, boolean learner) {
+        ListedMember member = new ListedMember(2, "m2", List.of(), List.of(), learner);
+        return module.diff(
+                new LeaveModule.State(
+                        Optional.of(member), voters, "etcd.service", true, "/data", "", List.of()),
+                ModuleCall.of(LostMemberSearchTest.arguments("m2")));
+    }
+}

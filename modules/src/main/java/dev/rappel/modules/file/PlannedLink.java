@@ -1,4 +1,0 @@
-package dev.rappel.modules.file;
-
-/** The effect of creating a symbolic link or changing its target. */
-public record PlannedLink(String path, String target) implements FileEffect {}
