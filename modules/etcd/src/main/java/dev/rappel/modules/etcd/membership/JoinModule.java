@@ -246,7 +246,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         try {
             Path file = Files.createTempFile("etcd", "");
             try {
-                Files.write(file, source.read(path, MAX_BINARY_SIZE).orElseThrow());
+                Files.write(file, source.read(path, MAX_BINARY_SIZE).orElseThrow(() -> Failure.of(Failure.Kind.FAILED, path + " no longer exists on " + from).help("restore it there, then run the playbook again")));
                 FileContent content =
                         new FileContent.Local(file, LocalFileDigest.of(file), Files.size(file));
                 host.upload(
