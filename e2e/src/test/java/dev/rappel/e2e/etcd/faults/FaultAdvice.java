@@ -20,7 +20,7 @@ record FaultAdvice(String text) {
                             + "|rappel run (\\S*\\.yml)|(etcd-(?!health)[\\w.-]+\\.yml)");
 
     /** Matches the command that kills a process holding a host's lock. */
-    private static final Pattern KILL = Pattern.compile("this on (\\S+) frees it: (kill [\\d ]+)");
+    private static final Pattern KILL = Pattern.compile("(?s)(?:still held|is working) on (\\S+).*?release the lock:.*?(kill \\d+)");
 
     /** A command on a host. */
     record OnHost(String host, String command) {}
